@@ -32,7 +32,7 @@ tokens = {}  # when each expires
 request_ids = {}  # by path and id: when it is forgotten, and the object that it made
 signatures = set()
 settings = {"hours": "0", "refunds": "COMPLETED", "webhook": "", "stall": "", "paid_orders": "readable"}
-settings.update(dispute_events="on", disputes="readable")
+settings.update(dispute_events="on", disputes="readable", page_size="50")
 faults, late, stalled, deliveries, traffic = [], [], [], [], []
 ERROR_NAMES = {400: "INVALID_REQUEST", 403: "NOT_AUTHORIZED", 404: "RESOURCE_NOT_FOUND", 422: "UNPROCESSABLE_ENTITY"}
 
@@ -230,6 +230,8 @@ def read_disputes(id, query):
         return disputes[id]
     after, size, start = query.get("update_time_after", ""), int(query.get("page_size", 10)), int(query.get("next_page_token", 0))
     require(size <= 50 and re.fullmatch(r"([\d-]{10}T[\d:]{8}\.\d{3}Z)?", after), "INVALID_PARAMETER_SYNTAX", 400)
+    require(not after or (datetime.now(timezone.utc) - datetime.fromisoformat(after)).days < 180, "INVALID_PARAMETER_VALUE", 400)
+    size = min(size, int(settings["page_size"]))
     found = [dispute for dispute in disputes.values() if dispute["update_time"] > after]
     hidden = ("disputed_transactions", "dispute_outcome")
     items = [{name: value for name, value in each.items() if name not in hidden} for each in found[start : start + size]]
@@ -330,7 +332,7 @@ def misbehave(route, call):
     if fault["how"] == "lose":
         call()
         return None
-    require(fault["how"] == "late", fault["how"])
+    require(fault["how"] == "late", fault["how"], 403 if fault["how"] == "PERMISSION_DENIED" else 422)
     late.append(call)
     return 500, {"name": "INTERNAL_SERVER_ERROR"}
 

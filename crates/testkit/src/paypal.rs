@@ -18,9 +18,11 @@ const SDK: [&str; 1] = ["@paypal/paypal-server-sdk@2.5.0"];
 /// - `settings` sets any of these. `webhook` is a URL for events. `hours` puts the clock ahead, so that unpaid orders
 ///   lapse (3), request ids are forgotten (6, or 45 days for refunds) and access tokens expire (9). `refunds=PENDING`
 ///   holds new refunds. `paid_orders=gone` hides captured orders. `stall` withholds responses to changes until it is empty.
-///   `dispute_events=off` sends no events of disputes, and `disputes=forbidden` refuses to list them.
+///   `dispute_events=off` sends no events of disputes, and `disputes=forbidden` refuses to list them, and `page_size` limits
+///   that list's pages.
 /// - `faults` (`path`, `how`) breaks the next request whose path ends with `path`. `lose` executes it without responding,
-///   `late` returns 500 and executes it on `complete`, and any other word is the issue of a 422.
+///   `late` returns 500 and executes it on `complete`, `PERMISSION_DENIED` returns 403, and any other word is
+///   the issue of a 422.
 /// - `approve` (`id`, `outcome`, optionally another `amount`, or the `reason` of a delay) acts as the page does.
 /// - `settle` (`id`, `outcome`: `succeeded` or `failed`) ends an order's pending capture or refunds.
 /// - `refund` (`id`, `amount`) refunds as the merchant does at PayPal.

@@ -112,6 +112,8 @@ def capture(id, amount_to_capture=None):
         raise unexpected_state(intent)
     amount = int(amount_to_capture or intent.amount)
     check_amount(amount, intent.currency)
+    if amount < int(account["settlement_minimum"]):
+        raise UserError(400, "The amount must convert to at least the minimum.", {"code": "amount_too_small"})
     if amount > intent.amount:
         raise UserError(400, "The amount is greater than the authorised one.", {"code": "amount_too_large"})
     intent.latest_charge.captured, intent._received = True, amount
@@ -125,7 +127,7 @@ PaymentIntent.amount_received = property(
 
 # Refunds and disputes
 
-WITHDRAWN = ("needs_response", "under_review", "lost")
+WITHDRAWN = ("needs_response", "under_review", "appeal_needs_response", "appeal_under_review", "lost")
 switches = set()  # "hold": new refunds stay pending; "forget": idempotency keys are not remembered
 
 
@@ -143,10 +145,17 @@ def disputes_of(payment_intent):
     return [dispute for dispute in stored(Dispute) if payment_intent in (None, dispute.payment_intent)]
 
 
-def list_disputes(payment_intent=None, limit=None, starting_after=None):
-    page = resources.List("/v1/disputes", limit=limit, starting_after=starting_after)
-    page._list = disputes_of(payment_intent)
+def created_since(page, created):
+    if created:
+        page._list = [item for item in page._list if item.created >= int(created["gte"])]
+        page._limit = min(page._limit, int(account["page_size"]))
     return page
+
+
+def list_disputes(payment_intent=None, created=None, limit=None, starting_after=None):
+    page = resources.List("/v1/disputes", limit=limit, starting_after=starting_after)
+    page._list = disputes_of(payment_intent)[::-1]
+    return created_since(page, created)
 
 
 def create_refund(payment_intent=None, amount=None, **data):
@@ -174,9 +183,7 @@ def create_refund(payment_intent=None, amount=None, **data):
 
 def with_created_filter(list_all):
     def filtered(url, created=None, **query):
-        page = list_all(url, **query)
-        page._list = [item for item in page._list if item.created >= int((created or {}).get("gte", 0))]
-        return page
+        return created_since(list_all(url, **query), created)
 
     return staticmethod(filtered)
 
@@ -195,7 +202,7 @@ def move_refunds(statuses, to, event):
 # Checkout Sessions
 
 origin = None  # this server's URL
-account = {"managed_payments": "default", "events": "snapshot"}
+account = {"managed_payments": "default", "events": "snapshot", "settlement_minimum": 0, "page_size": 100}
 
 
 def is_managed(data):
@@ -494,6 +501,17 @@ def control(act):
 @control
 async def control_faults(form):
     faults.extend([form] * int(form.get("times", 1)))
+
+
+@control
+async def control_repair(form):
+    faults.clear()
+
+
+@control
+async def control_age(form):
+    for thing in stored(Refund) + stored(Dispute):
+        thing.created -= int(form["days"]) * 86400
 
 
 @control

@@ -22,10 +22,12 @@ const TYPES: [&str; 3] = ["stripe@20.1.0", "typescript@7.1.2", "@types/node@26.6
 ///   `POST /v1/refunds`) end with `path`. `lose` executes them without responding, `fail` executes them and returns
 ///   500, `refuse` only returns 500, `late` returns 500 and executes them on `POST /_config/complete`, `forbid`
 ///   returns 403, `revoke` 401, and `reject` 400 with the error `code`. Like any response, a 500 is stored under its
-///   idempotency key.
+///   idempotency key. `POST /_config/repair` removes the faults that are left.
 /// - `POST /_config/account` (`managed_payments`) sets the account's Managed Payments. With `default`, as at the start,
 ///   a session that does not turn it off is refused. `unknown` refuses the parameter, and `enforced` ignores it.
-///   `events=thin` switches webhooks and `GET /v1/events` to thin events.
+///   `events=thin` switches webhooks and `GET /v1/events` to thin events. `settlement_minimum` is the smallest capture,
+///   and `page_size` limits the pages of lists that are filtered by time.
+/// - `POST /_config/age` (`days`) moves all refunds and disputes so far into the past.
 /// - `POST /_config/forget` expires all idempotency keys, as Stripe does after a day.
 /// - `POST /_config/hold_refunds` leaves new refunds pending, until `POST /_config/pay_refunds`.
 /// - `POST /_config/return_refunds` fails all refunds so far, as when the shopper's bank returns the money.

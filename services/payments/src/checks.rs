@@ -1,33 +1,31 @@
 //! Payment checks: read a payment's refunds and disputes from the provider, and record what is missing here.
 //!
-//! A webhook or a finished refund schedules a check, which then repeats at growing intervals for a month. Recording is
-//! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 26.
+//! A poll, a webhook or a finished refund schedules a check, which then repeats at growing intervals for a month.
+//! Recording is idempotent and a stale list moves no status backwards, so checks need no lease and may overlap. See ADR 26.
 //!
 //! A hosted payment is checked once when it is paid, because a refund or dispute can overtake that result.
 //! The check of an expired hosted payment instead reads its page, for a day or while that stays open, in case the
 //! money came late.
 
-mod disputes;
 mod model;
 mod repository;
 
 use std::sync::Arc;
 
-use database::{Transaction, outbox};
+use database::{Database, Transaction, outbox};
 use domain::{Currency, PaymentId, payment_method};
+use payments_client::{Dispute, DisputeStatus, RefundOrigin};
 use service::jobs::Jobs;
 
-pub(crate) use disputes::{note_change, poll_disputes};
 pub(crate) use repository::{ALL, catch_up, disputes_of, schedule, schedule_soon, watch_expired};
 
 use crate::gauges::refunds_failed;
 use crate::gift_cards::cover;
-use crate::hosted;
 use crate::provider::{Activity, PaymentProvider, UnknownOutcome};
 use crate::recorder::begin_refund;
 use crate::repository::{StoreError, insert_refunds, lock_payment, lock_refunds, save_payments, save_refunds};
-use crate::rounding;
 use crate::worker::Worker;
+use crate::{hosted, polls, rounding};
 use model::Books;
 use repository::save_disputes;
 
@@ -87,6 +85,24 @@ async fn run_due(worker: &Worker, queue: Queue) -> Result<(), StoreError> {
     Ok(())
 }
 
+/// Schedules a check of a payment that a poll or a webhook has named, and stores the dispute that is the reason for it.
+pub(crate) async fn note_change(
+    database: &Database,
+    id: PaymentId,
+    dispute: Option<Dispute>,
+) -> Result<(), StoreError> {
+    let noted = database.write(move |tx| {
+        Box::pin(async move {
+            if lock_payment(tx, id).await?.is_none() {
+                return Ok(());
+            }
+            save_disputes(tx, id, dispute.as_slice()).await?;
+            schedule(tx, &[id]).await
+        })
+    });
+    noted.await
+}
+
 /// Checks one payment now.
 pub(crate) async fn check(
     worker: &Worker,
@@ -97,21 +113,33 @@ pub(crate) async fn check(
     if worker.is_left_from_test_mode(provider, payment_id).await? {
         return Ok(Checked::AtRest);
     }
+    let unrecorded = |error: StoreError| UnknownOutcome(format!("cannot record the provider's refunds: {error}"));
+    let known = async { disputes_of(&worker.database.read().await?, &[payment_id]).await }.await.map_err(unrecorded)?;
     let Some(activity) = provider.activity(payment_id, currency).await? else { return Ok(Checked::AtRest) };
     let step = rounding::step(&**provider, currency);
     let recorded =
-        worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity, step).await }));
-    recorded.await.map_err(|error| UnknownOutcome(format!("cannot record the provider's refunds: {error}")))
+        worker.database.write(move |tx| Box::pin(async move { record(tx, payment_id, activity, &known, step).await }));
+    recorded.await.map_err(unrecorded)
 }
 
+/// Records a payment's activity. `known` are its disputes from before that was read.
 async fn record(
     tx: &Transaction,
     payment_id: PaymentId,
     mut activity: Activity,
+    known: &[(PaymentId, Dispute)],
     step: i64,
 ) -> Result<Checked, StoreError> {
-    let Some((_, payment)) = lock_payment(tx, payment_id).await? else { return Ok(Checked::AtRest) };
+    let Some((provider, payment)) = lock_payment(tx, payment_id).await? else { return Ok(Checked::AtRest) };
     save_disputes(tx, payment_id, &activity.disputes).await?;
+    // An appeal reopens a decided dispute. An unknown status reads as an inquiry, and must not reverse a chargeback.
+    for listed in activity.disputes.iter().filter(|listed| listed.status != DisputeStatus::Inquiry) {
+        if let Some((_, old)) = known.iter().find(|(_, old)| old.reference == listed.reference)
+            && old.status != listed.status
+        {
+            repository::replace_status(tx, payment_id, old, listed.status).await?;
+        }
+    }
     if !payment.is_settled() {
         return Ok(Checked::Open);
     }
@@ -119,6 +147,9 @@ async fn record(
     let mut disputes: Vec<_> = disputes_of(tx, &[payment_id]).await?.into_iter().map(|(_, dispute)| dispute).collect();
     let mut books = Books::new(payment, before.clone());
     books.step = step;
+    if before.iter().any(|refund| refund.is_booked()) {
+        books.first_polled_at = polls::first_polled_at(tx, &provider).await?;
+    }
     if activity.repeats_chargebacks && !disputes.is_empty() {
         let once_lost = repository::once_lost(tx, payment_id).await?;
         books.count_chargebacks_once(&mut activity.refunds, &mut disputes, &once_lost)?;
@@ -143,6 +174,11 @@ async fn record(
         save_payments(tx, &[&books.payment]).await?;
         insert_refunds(tx, &books.refunds[before.len()..]).await?;
         save_refunds(tx, &changed).await?;
+        for new in books.refunds[before.len()..].iter().filter(|new| new.origin == RefundOrigin::Provider) {
+            if let Some(listed) = activity.refunds.iter().find(|it| new.provider_ref.as_ref() == Some(&it.reference)) {
+                repository::backdate(tx, new.id, listed.created_at).await?;
+            }
+        }
         outbox::record(tx, &books.events).await?;
         // The check may have followed a refusal rather than a schedule.
         schedule(tx, &[payment_id]).await?;

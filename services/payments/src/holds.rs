@@ -98,14 +98,15 @@ pub(crate) async fn follow(worker: &Arc<Worker>, provider: &Arc<dyn PaymentProvi
             }
             // The account changes with its payment, so that nobody sees a captured amount as due.
             let Some(mut locked) = Locked::load(tx, order_id).await? else { return Ok(()) };
-            if outcome != HoldOutcome::Released {
+            let is_captured = matches!(outcome, HoldOutcome::Captured(_));
+            if is_captured {
                 // The whole hold accepts a waiting order, even if only a part was captured.
                 locked.account.review()?;
             }
             locked.account.payments[0].follow_hold(outcome);
             locked.save(tx, &nudged.providers()).await?;
             tx.after_commit(move || nudged.nudge());
-            checks::catch_up(tx, (outcome != HoldOutcome::Released).then_some(key).as_slice()).await
+            checks::catch_up(tx, is_captured.then_some(key).as_slice()).await
         })
     });
     if let Err(error) = recorded.await {

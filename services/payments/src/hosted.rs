@@ -99,7 +99,7 @@ pub(crate) async fn refund_if_paid(
             match holds::call(worker, provider, charge, HoldAction::Release).await? {
                 HoldOutcome::Captured(received) => (reference, received),
                 HoldOutcome::Held => return Ok(Checked::Open),
-                HoldOutcome::Released => return Ok(Checked::AtRest),
+                HoldOutcome::Released | HoldOutcome::Refused => return Ok(Checked::AtRest),
             }
         }
         ChargeOutcome::Open { .. } | ChargeOutcome::Processing => return Ok(Checked::Open),

@@ -26,6 +26,7 @@ pub mod lifecycle;
 pub mod model;
 mod page;
 mod paypal;
+mod polls;
 mod problems;
 mod protection;
 mod provider;
@@ -67,10 +68,11 @@ pub use consumers::consumers;
 pub use gift_cards::imports::GiftCardImports;
 pub use holds::holds_at_risk;
 pub use paypal::{PayPal, PayPalConfig};
+pub use polls::failing_polls;
 pub use problems::{action_needed, missing_method, refused_key, stalled_charges};
 pub use provider::{
-    Activity, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers,
-    Reversal, ReversalOutcome, UnknownOutcome, WebhookSubject,
+    Activity, Changes, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, Poll, Polling,
+    ProviderRefund, Providers, Reversal, ReversalOutcome, UnknownOutcome, WebhookSubject,
 };
 pub use start::{Clients, start};
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
@@ -121,6 +123,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         gift_cards::cover::ALL,
         gift_cards::imports::repository::ALL,
         paypal::ALL,
+        polls::ALL,
         repository::notices::ALL,
         protection::ALL,
         rounding::ALL,
@@ -201,7 +204,7 @@ pub fn background(service: Arc<Payments>, jobs: Jobs) -> BoxFuture<'static, ()> 
             recorder::run(&service.worker, &mut responses, &finished),
             accounts::run(&service.worker, &jobs),
             checks::run(&service.worker, &jobs),
-            checks::poll_disputes(&service.worker, &jobs),
+            polls::run(&service.worker, &jobs),
             lifecycle::live::run(&service.worker, &jobs),
             connections::run(&service.worker, &jobs),
             problems::watch_keys(&service.worker, &jobs),

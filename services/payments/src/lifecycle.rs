@@ -24,6 +24,8 @@ pub const TABLES: &[Table] = &[
     table("paypal_orders", Reverted, Personal("address_stamp trackers", Erased, Omitted), Unaffected),
     table("app_payments", Reverted, Impersonal, ExcludesTests),
     table("payment_checks", Reverted, Impersonal, Unaffected),
+    table("provider_polls", Reverted, Impersonal, Unaffected),
+    table("unshipped_orders", Reverted, Impersonal, Unaffected),
     table("stripe_intents", Reverted, Impersonal, Unaffected),
     table("stripe_refund_keys", Reverted, Impersonal, Unaffected),
     table("stripe_sessions", Reverted, Impersonal, Unaffected),
@@ -32,11 +34,15 @@ pub const TABLES: &[Table] = &[
     table("test_provider_refunds", Reverted, Impersonal, Unaffected),
 ];
 
-/// Selects the disputes' `revision`, and unless that is `$1`, the `order_ids` of the payments that are flagged as disputed.
+/// Selects a `revision`, and unless that is `$1`, the `order_ids` of the payments that are flagged as disputed or as
+/// refunded at the provider. The revision is hashed, because 0.6.0 serves the stored one with a list that lacks the refunds.
 pub const DISPUTED_ORDERS: &str = "SELECT revision, CASE WHEN revision IS DISTINCT FROM $1 THEN ARRAY(
         SELECT DISTINCT (SELECT coalesce(order_id, added_to) FROM payments WHERE id = payment_id)
-        FROM disputes WHERE status IN ('inquiry', 'open', 'lost')) END AS order_ids
-    FROM dispute_revision";
+        FROM (SELECT payment_id FROM disputes WHERE status IN ('inquiry', 'open', 'lost')
+              UNION ALL SELECT payment_id FROM refunds
+              WHERE origin = 'provider' AND status <> 'failed' AND created_at > now() - interval '1 year') AS flagged)
+        END AS order_ids
+    FROM (SELECT md5(revision::text)::uuid AS revision FROM dispute_revision) AS latest";
 
 const LIVE_MODE: Keep = Keep {
     subject: "the refusal of test payments",

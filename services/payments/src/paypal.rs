@@ -21,7 +21,6 @@ use api::Api;
 use chrono::{DateTime, Utc};
 use database::Database;
 use domain::{Currency, Money, PaymentId};
-use payments_client::Dispute;
 use payments_client::hosted::ProviderStatus;
 use payments_client::paypal::PayPalStatus;
 use payments_client::protection::DeliveryReport;
@@ -33,8 +32,8 @@ use tokio::sync::Semaphore;
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
-    Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
-    WebhookSubject,
+    Activity, Changes, Charge, ChargeOutcome, PageRequest, PaymentProvider, Poll, Polling, Reversal, ReversalOutcome,
+    UnknownOutcome, WebhookSubject,
 };
 
 /// Name stored in the `provider` column.
@@ -97,11 +96,13 @@ impl PaymentProvider for PayPal {
         self.list_activity(charge).await
     }
 
-    async fn changed_disputes(
-        &self,
-        since: Option<DateTime<Utc>>,
-    ) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
-        self.list_disputes(since).await
+    fn polling(&self) -> Option<Polling> {
+        let polls = &[Poll::Disputes, Poll::UnshippedOrders, Poll::RecentPayments];
+        Some(Polling { account: self.account(), polls, idle_minutes: 1 })
+    }
+
+    async fn changed_disputes(&self, since: DateTime<Utc>, page: Option<&str>) -> Result<Changes, UnknownOutcome> {
+        self.list_disputes(since, page).await
     }
 
     async fn report_delivery(&self, charge: PaymentId, report: &DeliveryReport) -> Result<(), UnknownOutcome> {

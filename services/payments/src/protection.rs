@@ -3,12 +3,14 @@
 use database::Transaction;
 use domain::{Address, OrderId, PaymentId, payment_method};
 use json::Json;
-use payments_client::protection::{DeliveryReport, DisputedOrders, KnownDisputes, MAX_PARCELS, ProtectionApi};
+use payments_client::protection::{
+    DeliveryReport, DisputedOrders, KnownDisputes, MAX_PARCELS, MAX_UNSHIPPED_ORDERS, ProtectionApi, UnshippedOrders,
+};
 use payments_client::{Payment, PaymentStatus};
 use service::{Caller, Error, async_methods};
 
-use crate::Payments;
 use crate::repository::shown;
+use crate::{Payments, polls};
 
 database::statements! {
     /// An address that was erased stays erased.
@@ -35,6 +37,13 @@ impl ProtectionApi for Payments {
             }
         }
         Ok(())
+    }
+
+    async fn report_unshipped_orders(&self, _: &Caller, orders: UnshippedOrders) -> Result<(), Error> {
+        if orders.order_ids.len() > usize::from(MAX_UNSHIPPED_ORDERS) {
+            return Err(Error::invalid("order_ids", "too_long", "order_ids must have at most 1,000 entries"));
+        }
+        Ok(polls::store_unshipped(&self.database, &orders.order_ids).await?)
     }
 
     async fn payments_to_review(&self, _: &Caller) -> Result<Vec<Payment>, Error> {

@@ -90,6 +90,41 @@ pub struct ProviderRefund {
     pub created_at: DateTime<Utc>,
 }
 
+/// A way to find the refunds and disputes that start at a provider.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, domain::Named)]
+pub enum Poll {
+    /// Reads [`PaymentProvider::new_refunds`].
+    Refunds,
+    /// Reads [`PaymentProvider::changed_disputes`].
+    Disputes,
+    /// Checks the payments of unshipped orders one by one, for a provider without a list of refunds.
+    UnshippedOrders,
+    /// Checks all recent payments one by one, for the same reason.
+    RecentPayments,
+}
+
+/// How a provider is polled.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Polling {
+    /// A value without secrets that differs for each account and mode.
+    pub account: String,
+    /// The polls to run.
+    pub polls: &'static [Poll],
+    /// Minutes between two reads of a list, unless the provider has taken a payment within the last hour.
+    pub idle_minutes: i32,
+}
+
+/// The entries of one page of a provider's list that belong to the shop's payments.
+#[derive(Debug, Default, PartialEq)]
+pub struct Changes {
+    /// The provider's ids of refunds.
+    pub refunds: Vec<(PaymentId, String)>,
+    /// Disputes in their current state.
+    pub disputes: Vec<(PaymentId, Dispute)>,
+    /// The `page` with which to continue, if there is more.
+    pub next_page: Option<String>,
+}
+
 /// The payment and refund that a webhook event refers to. Events of other applications on the account have no ids.
 #[derive(Debug, Default, PartialEq)]
 pub struct WebhookSubject {
@@ -167,6 +202,8 @@ pub enum HoldOutcome {
     Captured(Money),
     /// Released or expired.
     Released,
+    /// Released, because the provider refused the capture for good.
+    Refused,
 }
 
 /// Result of a refund.
@@ -238,12 +275,19 @@ pub trait PaymentProvider: Send + Sync {
         Ok(None)
     }
 
-    /// Lists the disputes that have changed since a time, or all recent ones, for a webhook that lacks their events.
-    async fn changed_disputes(
-        &self,
-        _since: Option<DateTime<Utc>>,
-    ) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
-        Ok(Vec::new())
+    /// Returns how to find refunds and disputes without a webhook, if any can start at this provider.
+    fn polling(&self) -> Option<Polling> {
+        None
+    }
+
+    /// Lists a page of the refunds that were created since a time.
+    async fn new_refunds(&self, _since: DateTime<Utc>, _page: Option<&str>) -> Result<Changes, UnknownOutcome> {
+        Ok(Changes::default())
+    }
+
+    /// Lists a page of the disputes that have changed since a time. It may include others.
+    async fn changed_disputes(&self, _since: DateTime<Utc>, _page: Option<&str>) -> Result<Changes, UnknownOutcome> {
+        Ok(Changes::default())
     }
 
     /// Brings the provider's record of a charge's delivery up to date.

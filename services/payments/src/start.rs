@@ -11,7 +11,7 @@ use service::{Error, Token};
 use users_client::UsersClient;
 
 use crate::problems::{action_needed, missing_method, refused_key, stalled_charges};
-use crate::{Console, Payments, PaymentsConfig, Providers, api, background, consumers, holds_at_risk};
+use crate::{Console, Payments, PaymentsConfig, Providers, api, background, consumers, failing_polls, holds_at_risk};
 
 /// The services that payments calls.
 pub struct Clients {
@@ -43,6 +43,7 @@ pub async fn start(
         Source::new(Kind::AppsFailing, db(), apps::call_log::problem),
         Source::new(Kind::PaymentActionNeeded, db(), |db| async move { Ok(action_needed(&db).await?) }),
         Source::new(Kind::HoldsAtRisk, payments.clone(), |payments| async move { Ok(holds_at_risk(&payments).await?) }),
+        Source::new(Kind::PaymentPollsFailing, payments.clone(), |it| async move { Ok(failing_polls(&it).await?) }),
         Source::new(Kind::PaymentKeyRefused, db(), |db| async move { Ok(refused_key(&db).await?) }),
         Source::new(Kind::CheckoutsFailing, db(), |db| async move { Ok(stalled_charges(&db).await?) }),
         Source::new(Kind::NoPaymentMethod, payments.clone(), |payments| async move { Ok(missing_method(&payments)) }),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::http::StatusCode;
-use axum::routing::get;
+use axum::routing::{get, put};
 use axum::{Json, Router};
 use domain::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
@@ -209,7 +209,23 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
     assert_eq!(api.ship_orders(&keyed, input).await.unwrap(), shipped);
     assert_eq!((shop.status(&good).await, shop.status(&moved).await), (OrderStatus::Shipped, OrderStatus::Confirmed));
     assert_eq!(shop.number("SELECT count(*) FROM orders.fulfillments").await, 1);
+    payments_learns_which_paypal_orders_are_unshipped(&shop, moved.id()).await;
     a_disputed_order_is_handed_over_only_if_confirmed(&shop).await;
+}
+
+async fn payments_learns_which_paypal_orders_are_unshipped(shop: &Shop, unshipped: OrderId) {
+    shop.owner.batch_execute("UPDATE orders.orders SET payment_method = 'paypal'").await.unwrap();
+    let (sender, mut reports) = tokio::sync::mpsc::unbounded_channel();
+    let receive = move |Json(list): Json<serde_json::Value>| {
+        sender.send(list).unwrap();
+        std::future::ready(StatusCode::NO_CONTENT)
+    };
+    let orders = shop.replica_with_payments(Router::new().route("/unshipped-orders", put(receive))).await;
+    let mut sent = None;
+    for expected in [Some(json!({"order_ids": [unshipped]})), None] {
+        orders.report_unshipped(&shop.admin, &mut sent).await.unwrap();
+        assert_eq!(reports.try_recv().ok(), expected);
+    }
 }
 
 async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
@@ -259,7 +275,7 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
 
 #[tokio::test]
 async fn tracking_and_notes_are_erased_with_the_address() {
-    let (shop, api) = open(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let (shop, api) = open(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     let (notes, it) = (&shop.orders, shop.order_in(OrderStatus::Confirmed).await);
     let first = ship_coffee(&shop, &it, 1, "1").await.unwrap();
     notes.add_note(&shop.admin, it.id(), note("Ring twice")).await.unwrap();

@@ -9,7 +9,7 @@ use payments::{
 };
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
-use payments_client::protection::{DeliveryReport, PaymentNotice, ProtectionApi};
+use payments_client::protection::{DeliveryReport, PaymentNotice, ProtectionApi, UnshippedOrders};
 use payments_client::{CreateRefund, DisputeStatus, Payment, PaymentFlag, PaymentStatus, PaymentsApi};
 use serde_json::{Value, json};
 use service::Env;
@@ -183,6 +183,18 @@ async fn a_lapsed_order_is_replaced_unless_its_capture_had_begun() {
     it.paypal.void(&begun).await.unwrap_err();
     owner.batch_execute(swap_account).await.unwrap();
     assert_eq!(it.poll(&begun).await, Ok(ChargeOutcome::Voided));
+}
+
+#[tokio::test]
+async fn a_check_does_not_fail_on_an_order_of_a_previous_account() {
+    let it = Fixture::new().await;
+    let (charge, id) = it.approved("pay").await;
+    it.poll(&charge).await.unwrap();
+    for is_previous in [false, true] {
+        it.fail(&id, "PERMISSION_DENIED").await;
+        assert_eq!(it.paypal.activity(charge.key, charge.amount.currency()).await.is_ok(), is_previous);
+        it.test.owner().await.batch_execute("UPDATE payments.paypal_orders SET client_id = 'previous'").await.unwrap();
+    }
 }
 
 #[tokio::test]
@@ -384,6 +396,51 @@ async fn a_dispute_is_found_without_a_webhook_and_booked_through_its_appeal() {
         control(&peer, "settings", &[("dispute_events", "on"), ("disputes", "forbidden")]).await;
     }
     shutdown.cancel();
+    shop.close().await;
+}
+
+#[tokio::test]
+async fn unshipped_and_recent_orders_are_read_again_in_batches() {
+    let (shop, peer) = open_shop().await;
+    let (orders, mut ids) = (Vec::from_iter((0..12).map(|_| Order::new("paypal", "12.50"))), Vec::new());
+    for order in &orders {
+        ids.push(approve(&shop, &peer, order, &[("outcome", "pay")]).await);
+    }
+    for order in &orders {
+        shop.wait_for_event(order, "PaymentProcessed", 1).await;
+    }
+    let until = async |condition: &str| {
+        let sql = format!("SELECT WHERE {condition}");
+        eventually(SOON, || async { shop.owner.query_one(&sql, &[]).await.map_err(|_| sql.clone()) }).await;
+    };
+    until("NOT EXISTS (SELECT FROM payments.payment_checks)").await;
+    for id in &ids[..2] {
+        control(&peer, "refund", &[("id", id), ("amount", "2.50")]).await;
+    }
+    let (shipped, unshipped) = (&orders[0], &orders[1]);
+    shop.service.report_unshipped_orders(&admin(), UnshippedOrders { order_ids: vec![unshipped.id] }).await.unwrap();
+    shop.poll(&["unshipped_orders"]).await;
+    let found = payment_when(&shop, unshipped, |it| it.refunded == euro("2.50")).await;
+    assert_eq!((found.flags(), shop.shown(shipped).await.flags()), (vec![PaymentFlag::RefundedAtProvider], vec![]));
+
+    shop.poll(&["recent_payments"]).await;
+    until(&format!("EXISTS (SELECT FROM payments.provider_polls WHERE last_payment = '{}')", orders[2].id)).await;
+    payment_when(&shop, shipped, |it| it.refunded == euro("2.50")).await;
+
+    control(&peer, "settings", &[("disputes", "forbidden"), ("page_size", "1")]).await;
+    for id in &ids[2..4] {
+        control(&peer, "dispute", &[("id", id)]).await;
+    }
+    shop.poll_until_problem(&["disputes"], Some("cannot read: paypal (disputes)")).await;
+    control(&peer, "settings", &[("disputes", "readable")]).await;
+    shop.owner
+        .batch_execute("UPDATE payments.provider_polls SET read_until = now() - interval '1 year'")
+        .await
+        .unwrap();
+    shop.poll_until_problem(&["disputes"], None).await;
+    for order in &orders[2..4] {
+        payment_when(&shop, order, |it| it.refunded == order.amount).await;
+    }
     shop.close().await;
 }
 

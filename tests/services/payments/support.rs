@@ -233,6 +233,29 @@ impl Shop {
         self.owner.batch_execute(sql).await.unwrap();
     }
 
+    /// Makes the polls with these names due, and waits until each has been claimed.
+    pub async fn poll(&self, names: &[&str]) {
+        let make_due = "UPDATE payments.provider_polls SET polled_at = 'epoch' WHERE name = ANY($1)";
+        let claimed =
+            "SELECT count(DISTINCT name) FROM payments.provider_polls WHERE name = ANY($1) AND polled_at > 'epoch'";
+        self.owner.execute(make_due, &[&names]).await.unwrap();
+        eventually(SOON, || async {
+            let count: i64 = self.owner.query_one(claimed, &[&names]).await.unwrap().get(0);
+            if usize::try_from(count) == Ok(names.len()) { Ok(()) } else { Err(format!("{count} of {names:?}")) }
+        })
+        .await;
+    }
+
+    /// Repeats these polls until their problem is the `expected` one.
+    pub async fn poll_until_problem(&self, names: &[&str], expected: Option<&str>) {
+        eventually(SOON, || async {
+            self.poll(names).await;
+            let problem = payments::failing_polls(&self.service).await.unwrap();
+            if problem.as_deref() == expected { Ok(()) } else { Err(format!("{problem:?}")) }
+        })
+        .await;
+    }
+
     /// Returns the payment as an admin sees it.
     pub async fn shown(&self, order: &Order) -> payments_client::Payment {
         use payments_client::PaymentsApi;

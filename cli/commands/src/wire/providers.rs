@@ -18,7 +18,7 @@ pub fn providers(settings: &Settings, database: &Database) -> Result<Providers, 
     let Some(config) = settings.paypal()? else { return Ok(providers) };
     tracing::info!("PayPal is offered in {}", config.mode());
     if config.webhook_id.is_none() {
-        tracing::info!("PAYPAL_WEBHOOK_ID is not set: refunds made at PayPal can go unnoticed");
+        tracing::info!("PAYPAL_WEBHOOK_ID is not set: payments, refunds and disputes are found by polling");
     }
     Ok(providers.and(Arc::new(payments::PayPal::new(&config, database.clone())?)))
 }
@@ -29,9 +29,7 @@ fn card_providers(settings: &Settings, database: &Database) -> Result<Providers,
     let Some(config) = settings.stripe()? else { return Ok(Providers::new(test)) };
     tracing::info!("payments go to Stripe in {}", config.mode);
     if config.webhook_secret.is_none() {
-        tracing::info!(
-            "STRIPE_WEBHOOK_SECRET is not set: payments that Stripe does not decide immediately are resolved by polling only"
-        );
+        tracing::info!("STRIPE_WEBHOOK_SECRET is not set: payments, refunds and disputes are found by polling");
     }
     let stripe = Arc::new(payments::Stripe::new(&config, database.clone())?);
     Ok(Providers::new(stripe).and(test))

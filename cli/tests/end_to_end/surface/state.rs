@@ -35,7 +35,7 @@ const UNFINISHED: &str = "SELECT
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, calls of apps, and reports, which may be built anew in the background.
 /// Customer records, read models and group members follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 25] = [
+const VOLATILE: [&str; 27] = [
     "cart.app_calls",
     "cart.customer_tags",
     "cart.customer_tag_feed",
@@ -55,6 +55,8 @@ const VOLATILE: [&str; 25] = [
     "users.login_failures",
     "cart.wrong_codes",
     "payments.gift_card_attempts",
+    "payments.provider_polls",
+    "payments.unshipped_orders",
     "orders.sale_checks",
     "public.facts",
     "public.generations",

@@ -19,6 +19,8 @@ pub enum Kind {
     PaymentActionNeeded,
     /// A card hold is lost, or cannot be captured or released.
     HoldsAtRisk,
+    /// The refunds or disputes at a payment provider cannot be read.
+    PaymentPollsFailing,
     /// An app gives no valid replies, or its last change does not apply yet.
     AppsFailing,
     /// The key of some stored secrets is missing.
@@ -144,6 +146,11 @@ impl Kind {
                 "Your payment account needs your attention",
                 "Sign in at the payment provider. Accept the payments that wait there, and resolve any limit on \
                  your account.",
+            ),
+            Kind::PaymentPollsFailing => (
+                "Refunds or disputes at your payment provider cannot be read",
+                "Check them at the provider before you ship. Allow a restricted Stripe key to read refunds and \
+                 disputes, or turn on disputes in your PayPal app. After an outage, the store catches up by itself.",
             ),
             Kind::AppsFailing => (
                 "An app is failing",
@@ -284,6 +291,12 @@ impl Kind {
                 "Ihr Zahlungskonto braucht Ihre Aufmerksamkeit",
                 "Melden Sie sich beim Zahlungsanbieter an. Nehmen Sie dort wartende Zahlungen an und klären Sie \
                  Einschränkungen Ihres Kontos.",
+            ),
+            Kind::PaymentPollsFailing => (
+                "Erstattungen oder Anfechtungen beim Zahlungsanbieter sind nicht abrufbar",
+                "Prüfen Sie sie vor dem Versand beim Anbieter. Erlauben Sie einem eingeschränkten Stripe-Schlüssel, \
+                 beides zu lesen, oder schalten Sie Konflikte („Disputes“) in Ihrer PayPal-App ein. Nach einer Störung \
+                 holt der Shop den Abruf von selbst nach.",
             ),
             Kind::AppsFailing => (
                 "Eine App funktioniert nicht",

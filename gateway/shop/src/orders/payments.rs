@@ -65,7 +65,7 @@ impl Payment {
         self.0.is_manual()
     }
 
-    /// Reasons to review the payment before shipping its order; usually empty. Shipping checks only DISPUTED and HOLD_LOST.
+    /// Reasons to review the payment before shipping its order; usually empty. Shipping checks all but REFUND_STALLED.
     fn flags(&self) -> Vec<PaymentFlag> {
         self.0.flags()
     }

@@ -133,8 +133,8 @@ pub struct CreateFulfillment {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
-    /// the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
+    /// Confirms the shipment of an order whose payment is disputed or refunded at the provider, or whose card hold is lost
+    /// or not captured. Without it, the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
@@ -195,8 +195,8 @@ pub struct OrderToShip {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
-    /// the request fails with `payment_disputed`, `payment_hold_lost` or `capture_unconfirmed`.
+    /// Confirms the shipment of an order whose payment is disputed or refunded at the provider, or whose card hold is lost
+    /// or not captured. Without it, the request fails with `payment_disputed`, `payment_hold_lost` or `capture_unconfirmed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,

@@ -113,8 +113,8 @@ pub struct ShipOrder {
     #[garde(skip)]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
-    /// the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
+    /// Confirms the shipment of an order whose payment is disputed or refunded at the provider, or whose card hold is lost
+    /// or not captured. Without it, the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
@@ -128,8 +128,8 @@ pub struct ShipOrder {
 /// Request to mark an order as delivered or picked up.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct DeliverOrder {
-    /// Confirms the pickup of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
-    /// the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
+    /// Confirms the pickup of an order whose payment is disputed or refunded at the provider, or whose card hold is lost
+    /// or not captured. Without it, the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub ship_anyway: bool,
 }

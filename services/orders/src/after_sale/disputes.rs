@@ -1,4 +1,5 @@
-//! The read model of disputed orders, which lets orders ship while the payments service is down.
+//! The read model of orders that are disputed or refunded at the provider, which lets the others ship while the payments
+//! service is down.
 //!
 //! It is one list, which is replaced whenever its revision differs from that in payments. So no change can be missed,
 //! whichever release made it.
@@ -53,7 +54,7 @@ impl Orders {
         Ok(())
     }
 
-    /// Returns those of these orders that have a disputed payment. It needs payments only if no list is stored.
+    /// Returns those of these orders that are disputed or refunded at the provider. It needs payments only if no list is stored.
     pub(crate) async fn disputed(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
         if ids.is_empty() {
             return Ok(Vec::new());
@@ -67,7 +68,12 @@ impl Orders {
         let stored = self.database.read().await?.query_opt(DISPUTED_AMONG, &[&ids]).await?;
         match stored {
             Some(row) => Ok(row.get(0)),
-            None => self.flagged(caller, ids, |flag| *flag == PaymentFlag::Disputed).await,
+            None => {
+                self.flagged(caller, ids, |flag| {
+                    matches!(flag, PaymentFlag::Disputed | PaymentFlag::RefundedAtProvider)
+                })
+                .await
+            }
         }
     }
 

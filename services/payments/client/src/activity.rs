@@ -2,12 +2,12 @@
 
 use std::str::FromStr;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, TimeDelta, Utc};
 use domain::Money;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{Payment, RefundStatus, UnknownStatus};
+use crate::{Payment, Refund, RefundStatus, UnknownStatus};
 
 /// Where a refund started.
 #[derive(
@@ -28,6 +28,13 @@ impl FromStr for RefundOrigin {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
         Self::from_name(text).ok_or_else(|| UnknownStatus(text.to_owned()))
+    }
+}
+
+impl Refund {
+    /// Returns whether this refund was made at the provider over a week before the shop recorded its result.
+    pub fn was_found_late(&self) -> bool {
+        self.origin == RefundOrigin::Provider && self.updated_at - self.created_at > TimeDelta::weeks(1)
     }
 }
 

@@ -10,6 +10,8 @@ use crate::{Payment, PaymentsClient};
 
 /// Maximum number of parcels in a [`DeliveryReport`].
 pub const MAX_PARCELS: usize = 100;
+/// Maximum number of [`UnshippedOrders`].
+pub const MAX_UNSHIPPED_ORDERS: u16 = 1000;
 
 /// Operations that protect the merchant's money at a provider.
 #[service::api(client = PaymentsClient)]
@@ -25,11 +27,17 @@ pub trait ProtectionApi: Send + Sync {
         report: DeliveryReport,
     ) -> Result<(), Error>;
 
+    /// Replace the list of orders that have yet to ship ({access}). Their PayPal payments are checked for refunds more often.
+    /// The orders service calls this.
+    #[put("/unshipped-orders", admin, ignores_key, responses((status = 204, description = "The list is stored")))]
+    async fn report_unshipped_orders(&self, caller: &Caller, orders: UnshippedOrders) -> Result<(), Error>;
+
     /// List the oldest 20 payments that have an undecided dispute or a lost hold, or wait for the merchant at the provider ({access}).
     #[get("/payments-to-review", staff(OrdersRead))]
     async fn payments_to_review(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
 
-    /// List the orders that have an undecided or lost dispute ({access}). The orders service polls this.
+    /// List the orders that have an undecided or lost dispute, or were refunded at the provider within a year ({access}).
+    /// The orders service polls this.
     #[get("/disputed-orders", staff(OrdersRead))]
     async fn disputed_orders(&self, caller: &Caller, query: KnownDisputes) -> Result<DisputedOrders, Error>;
 }
@@ -43,13 +51,22 @@ pub struct KnownDisputes {
     pub revision: Option<Uuid>,
 }
 
-/// The orders that have an undecided or lost dispute.
+/// The orders that have an undecided or lost dispute, or were refunded at the provider.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DisputedOrders {
-    /// Changes whenever a dispute does.
+    /// Changes whenever such a dispute or refund does.
     pub revision: Uuid,
     /// The orders' ids; null if the caller has this revision.
     pub order_ids: Option<Vec<OrderId>>,
+}
+
+/// The orders that have yet to ship.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UnshippedOrders {
+    /// The orders' ids, at most 1,000.
+    #[schema(max_items = 1000)]
+    pub order_ids: Vec<OrderId>,
 }
 
 /// The current delivery details of an order.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chrono::TimeDelta;
+use chrono::{DateTime, TimeDelta, Utc};
 use domain::{Money, MoneyError, RefundId};
 use events::Draft;
 use payments_client::{Dispute, DisputeStatus, RefundOrigin, RefundStatus};
@@ -28,6 +28,8 @@ pub(super) struct Books {
     pub unrecorded: BTreeMap<String, Money>,
     /// The provider's step in minor units. Its amounts can differ from the shop's by less than that.
     pub step: i64,
+    /// Until then, staff had to record the provider's refunds and chargebacks by hand.
+    pub first_polled_at: Option<DateTime<Utc>>,
     /// Whether an amount became refundable that a new refund could succeed in returning.
     has_released: bool,
 }
@@ -45,6 +47,7 @@ impl Books {
             excess: Vec::new(),
             unrecorded: BTreeMap::new(),
             step: 1,
+            first_polled_at: None,
             has_released: false,
         }
     }
@@ -188,11 +191,12 @@ impl Books {
             let has_failed = |refund: &Refund| {
                 *origin != RefundOrigin::Dispute && records(refund, entry) && refund.status == RefundStatus::Failed
             };
-            let missing = entry.amount.minor() - self.recorded(entry);
+            let mut missing = entry.amount.minor() - self.recorded(entry);
             if missing <= 0 || self.refunds.iter().any(|refund| is_own(refund) || has_failed(refund)) {
                 continue;
             }
-            if match_manual(&mut manual, entry, missing) {
+            missing -= match_manual(&mut manual, entry, missing, self.first_polled_at);
+            if missing == 0 {
                 continue;
             }
             let Some(bill) = &mut self.payment.bill else { continue };
@@ -270,20 +274,29 @@ fn is_manual(refund: &Refund) -> bool {
         && (refund.is_booked() || refund.provider_ref.as_deref() == Some(ALREADY_REFUNDED))
 }
 
-/// Takes `missing` from the unmatched amounts of the manual refunds that can stand for an entry, if together they cover
-/// it.
-fn match_manual(manual: &mut [(RefundId, i64)], entry: &ProviderRefund, mut missing: i64) -> bool {
+/// Takes up to `missing` from the unmatched amounts of the manual refunds that stand for an entry, and returns the sum.
+///
+/// Any of them counts for an entry from before the first poll: staff may have recorded it in advance, or only a part.
+/// A later entry must be covered in full.
+fn match_manual(
+    manual: &mut [(RefundId, i64)],
+    entry: &ProviderRefund,
+    missing: i64,
+    first_polled_at: Option<DateTime<Utc>>,
+) -> i64 {
+    let is_old = first_polled_at.is_some_and(|at| entry.created_at < at);
     let candidates: Vec<&mut i64> =
-        manual.iter_mut().filter(|(id, _)| may_mean(*id, entry)).map(|(_, unmatched)| unmatched).collect();
-    if candidates.iter().map(|unmatched| **unmatched).sum::<i64>() < missing {
-        return false;
+        manual.iter_mut().filter(|(id, _)| is_old || may_mean(*id, entry)).map(|(_, unmatched)| unmatched).collect();
+    if !is_old && candidates.iter().map(|unmatched| **unmatched).sum::<i64>() < missing {
+        return 0;
     }
+    let mut matched = 0;
     for unmatched in candidates {
-        let taken = missing.min(*unmatched);
+        let taken = (missing - matched).min(*unmatched);
         *unmatched -= taken;
-        missing -= taken;
+        matched += taken;
     }
-    true
+    matched
 }
 
 /// Returns whether a manual refund can be an admin's record of this entry, which it can only be if it was made later.

@@ -1,7 +1,8 @@
 //! SQL for payment checks and disputes.
 
+use chrono::{DateTime, Utc};
 use database::{Command, Connection, Database, Row, Transaction};
-use domain::{Currency, Money, PaymentId};
+use domain::{Currency, Money, PaymentId, RefundId};
 use payments_client::{Dispute, DisputeStatus};
 
 use super::Queue;
@@ -51,6 +52,8 @@ database::statements! {
          WHERE (coalesce(excluded.updated_at, 'epoch'), array_position($8::text[], excluded.status))
              > (coalesce(known.updated_at, 'epoch'), array_position($8::text[], known.status))
              OR excluded.updated_at = known.updated_at AND known.status = 'lost' AND excluded.status IN ('lost', 'closed')";
+    REPLACE_DISPUTE_STATUS = "UPDATE disputes SET status = $4 WHERE payment_id = $1 AND reference = $2 AND status = $3";
+    BACKDATE_REFUND = "UPDATE refunds SET created_at = $2 WHERE id = $1 AND created_at - interval '1 day' > $2";
     ONCE_LOST = "SELECT reference FROM disputes WHERE payment_id = $1 AND was_lost";
     DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at, updated_at, refund_references
          FROM disputes WHERE payment_id = ANY($1) ORDER BY created_at, reference";
@@ -129,6 +132,23 @@ pub(crate) async fn save_disputes(
             .with(dispute.refund_references.clone());
         tx.run(&command).await?;
     }
+    Ok(())
+}
+
+/// Replaces a dispute's status with one that was read after `old`, unless another report has changed it since.
+pub(super) async fn replace_status(
+    tx: &Transaction,
+    payment: PaymentId,
+    old: &Dispute,
+    status: DisputeStatus,
+) -> Result<(), StoreError> {
+    tx.execute(REPLACE_DISPUTE_STATUS, &[&payment, &old.reference, &old.status.as_str(), &status.as_str()]).await?;
+    Ok(())
+}
+
+/// Gives a refund that was found over a day late the time at which the provider made it.
+pub(super) async fn backdate(tx: &Transaction, refund: RefundId, made_at: DateTime<Utc>) -> Result<(), StoreError> {
+    tx.execute(BACKDATE_REFUND, &[&refund, &made_at]).await?;
     Ok(())
 }
 

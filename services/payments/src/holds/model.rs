@@ -55,9 +55,11 @@ impl Payment {
                 (self.status, bill.captured) = (PaymentStatus::Captured, received);
                 self.hold = Some(Hold { amount: Money::zero(received.currency()), ..hold });
             }
-            HoldOutcome::Released => {
+            HoldOutcome::Released | HoldOutcome::Refused => {
                 let (code, reason) = if self.hold_action() == Some(HoldAction::Release) {
                     ("HOLD_RELEASED", "The amount that was reserved on your card has been released.")
+                } else if outcome == HoldOutcome::Refused {
+                    ("CAPTURE_REFUSED", "Your card could not be charged, and the reserved amount has been released.")
                 } else {
                     ("HOLD_LOST", "The reservation on your card ended before it was charged.")
                 };

@@ -26,7 +26,9 @@ database::statements! {
          WHERE id = $1 AND status = 'authorized'";
     /// Twenty attempts at a release take over a minute.
     HOLDS_AT_RISK = "SELECT string_agg(format('%s: %s', order_number, cause), '; ') FROM (
-             SELECT order_number, 'the hold is lost' AS cause FROM payments WHERE held > 0 AND status = 'failed'
+             SELECT order_number, CASE failure_code WHEN 'CAPTURE_REFUSED' THEN provider || ' refused the capture, so the hold is lost'
+                 ELSE 'the hold is lost' END AS cause
+             FROM payments WHERE held > 0 AND status = 'failed'
                  AND (test AND (SELECT live FROM shop_mode)) IS NOT TRUE
              UNION ALL SELECT order_number, provider || CASE WHEN provider <> ALL($1) THEN ' is not connected'
                  WHEN held = 0 THEN ' has not confirmed the release' ELSE ' has not confirmed the capture' END

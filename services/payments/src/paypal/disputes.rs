@@ -1,6 +1,6 @@
 //! PayPal's disputes (Disputes v1), from webhooks and from its list.
 
-use chrono::{DateTime, SecondsFormat, Utc};
+use chrono::{DateTime, SecondsFormat, TimeDelta, Utc};
 use domain::{Money, PaymentId};
 use payments_client::{Dispute, DisputeStatus};
 use reqwest::Url;
@@ -10,40 +10,38 @@ use serde_json::Value;
 use super::api::Reply;
 use super::model::Amount;
 use super::{PayPal, repository, storage_error};
-use crate::provider::UnknownOutcome;
+use crate::provider::{Changes, UnknownOutcome};
 
 const DISPUTES: &str = "/v1/customer/disputes";
-/// Maximum pages of 50 disputes in one poll.
-const MAX_PAGES: usize = 40;
+/// A day less than the list reaches back, which is also its default.
+const LONGEST_FILTER: TimeDelta = TimeDelta::days(179);
 
 impl PayPal {
-    /// Lists the shop's disputes that have changed since a time, or those of the last 180 days.
+    /// Lists a page of the shop's disputes that have changed since a time.
     pub(super) async fn list_disputes(
         &self,
-        since: Option<DateTime<Utc>>,
-    ) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
-        let mut found = Vec::new();
+        since: DateTime<Utc>,
+        page: Option<&str>,
+    ) -> Result<Changes, UnknownOutcome> {
         if !repository::has_captures(&self.database).await.map_err(storage_error)? {
-            return Ok(found);
+            return Ok(Changes::default());
         }
         let mut query = vec![("page_size", "50".to_owned())];
-        query.extend(since.map(|at| ("update_time_after", at.to_rfc3339_opts(SecondsFormat::Millis, true))));
-        let filters = query.len();
-        for _ in 0..MAX_PAGES {
-            let page: Value = match self.api.query(DISPUTES, &query).await? {
-                Reply::Object(page) => page,
-                Reply::Refused(fault) => {
-                    return Err(UnknownOutcome(format!("turn on disputes in the PayPal app's features; {fault}")));
-                }
-            };
-            for summary in entries(&page["items"]) {
-                found.extend(self.read_dispute(summary).await?);
-            }
-            let Some(token) = next_page(&page) else { break };
-            query.truncate(filters);
-            query.push(("next_page_token", token));
+        if Utc::now() - since < LONGEST_FILTER {
+            query.push(("update_time_after", since.to_rfc3339_opts(SecondsFormat::Millis, true)));
         }
-        Ok(found)
+        query.extend(page.and_then(|page| page.split_once('=')).map(|(name, value)| (name, value.to_owned())));
+        let listed: Value = match self.api.query(DISPUTES, &query).await? {
+            Reply::Object(listed) => listed,
+            Reply::Refused(fault) => {
+                return Err(UnknownOutcome(format!("turn on disputes in the PayPal app's features; {fault}")));
+            }
+        };
+        let mut changes = Changes { next_page: next_page(&listed), ..Changes::default() };
+        for summary in entries(&listed["items"]) {
+            changes.disputes.extend(self.read_dispute(summary).await?);
+        }
+        Ok(changes)
     }
 
     /// Returns a dispute once for each of the shop's payments that it covers. `summary` is an entry of the list or an
@@ -75,11 +73,12 @@ fn entries(list: &Value) -> &[Value] {
     list.as_array().map(Vec::as_slice).unwrap_or_default()
 }
 
-/// Returns the token in a page's link to the next one. The link itself is never requested.
+/// Returns the parameter that selects the next page, as `name=value`. The link itself is never requested.
 fn next_page(page: &Value) -> Option<String> {
     let link = entries(&page["links"]).iter().find(|link| link["rel"] == "next")?;
     let url = Url::parse(link["href"].as_str()?).ok()?;
-    url.query_pairs().find(|(name, _)| name == "next_page_token").map(|(_, token)| token.into_owned())
+    let named = |wanted: &str| url.query_pairs().find(|(name, _)| name == wanted);
+    named("next_page_token").or_else(|| named("page")).map(|(name, value)| format!("{name}={value}"))
 }
 
 fn money(amount: &Value) -> Option<Money> {

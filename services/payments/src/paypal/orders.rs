@@ -73,7 +73,15 @@ impl PayPal {
         if stored.live != self.config.live {
             return Ok(None);
         }
-        self.api.get(&format!("{ORDERS}/{}", stored.reference)).await
+        let path = format!("{ORDERS}/{}", stored.reference);
+        if stored.client_id == self.config.client_id {
+            return self.api.get(&path).await;
+        }
+        match self.api.query(&path, &[]).await? {
+            Reply::Object(order) => Ok(Some(order)),
+            Reply::Refused(Fault { status: 403 | 404, .. }) => Ok(None),
+            Reply::Refused(fault) => Err(log_misconfiguration(fault.to_string())),
+        }
     }
 
     async fn open(

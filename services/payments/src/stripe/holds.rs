@@ -1,15 +1,34 @@
 //! Card holds of Checkout Sessions. The payment intent decides, because a session does not show what became of one.
 
 use chrono::{DateTime, TimeDelta, Utc};
-use domain::Currency;
+use domain::{Currency, Money};
 
-use super::api::Reply;
+use super::api::{Fault, Reply};
 use super::responses::{self, Intent, IntentStatus};
 use super::{Stripe, amount};
 use crate::provider::{Charge, ChargeOutcome, HoldAction, HoldOutcome, UnknownOutcome};
 
 /// Visa's shortest hold, which is assumed if the key may not read the charge.
 const SHORTEST_HOLD: TimeDelta = TimeDelta::hours(114);
+/// How much a capture grows each time that Stripe finds it too small. Few steps must reach any currency's minimum.
+const RAISE_FACTOR: i64 = 4;
+
+impl Fault {
+    /// Returns whether Stripe would refuse the same capture again, whatever the merchant does.
+    fn ends_capture(&self) -> bool {
+        match self.code.as_deref() {
+            Some(
+                "amount_too_small"
+                | "amount_too_large"
+                | "capture_charge_authorization_expired"
+                | "capture_unauthorized_payment"
+                | "charge_expired_for_capture",
+            ) => true,
+            Some("card_declined") => !responses::is_shops_fault(self),
+            _ => false,
+        }
+    }
+}
 
 impl Intent {
     /// Interprets the intent of a completed session that may hold a card.
@@ -51,41 +70,63 @@ impl Stripe {
         self.look_at(intent).await
     }
 
-    /// Captures, cancels or reads the intent of a hold. If Stripe refuses, the intent's status determines the result.
-    ///
-    /// Uses no idempotency key: an intent is captured or cancelled only once, and a refusal must not be replayed.
+    /// Captures, cancels or reads the intent of a hold.
     pub(super) async fn act_on_hold(&self, charge: &Charge, action: HoldAction) -> Result<HoldOutcome, UnknownOutcome> {
         let id = self.intent_of(charge.key).await?;
-        let request = match action {
-            HoldAction::Read => None,
-            HoldAction::Capture(amount) => {
-                let units = amount::of_stripe(amount)
-                    .ok_or_else(|| UnknownOutcome(format!("Stripe cannot charge {amount}")))?;
-                Some(("capture", "amount_to_capture", units.to_string()))
-            }
-            HoldAction::Release => Some(("cancel", "cancellation_reason", responses::NOT_WANTED.to_owned())),
+        let (intent, refusal) = match action {
+            HoldAction::Read => (self.look_at(&id).await?, None),
+            HoldAction::Capture(amount) => self.capture(&id, amount).await?,
+            HoldAction::Release => self.release(&id).await?,
         };
-        let mut refusal = None;
-        let intent = match request {
-            None => self.look_at(&id).await?,
-            Some((verb, name, value)) => {
-                match self
-                    .api
-                    .post(&format!("/v1/payment_intents/{id}/{verb}"), None, &[(name, &value)])
-                    .await?
-                    .read()?
-                {
-                    Reply::Object(intent) => intent,
-                    Reply::Refused(fault) => {
-                        refusal = Some(responses::rejection(&fault));
-                        self.look_at(&id).await?
-                    }
-                }
+        if matches!(action, HoldAction::Capture(_))
+            && intent.status == IntentStatus::RequiresCapture
+            && let Some(fault) = refusal.as_ref().filter(|fault| fault.ends_capture())
+        {
+            tracing::warn!(order_id = %charge.order_id, cause = %responses::rejection(fault),
+                "Stripe refused a capture; releasing the hold");
+            if self.release(&id).await?.0.status == IntentStatus::Canceled {
+                return Ok(HoldOutcome::Refused);
             }
-        };
+        }
         let outcome = intent.hold_outcome(charge.amount.currency());
-        outcome
-            .filter(|outcome| *outcome != HoldOutcome::Held || action == HoldAction::Read)
-            .ok_or_else(|| refusal.unwrap_or_else(|| UnknownOutcome(format!("{id} is {:?}", intent.status))))
+        outcome.filter(|outcome| *outcome != HoldOutcome::Held || action == HoldAction::Read).ok_or_else(|| {
+            refusal
+                .as_ref()
+                .map_or_else(|| UnknownOutcome(format!("{id} is {:?}", intent.status)), responses::rejection)
+        })
+    }
+
+    /// Captures at least `amount`. Stripe applies the minimum of the account's settlement currency, at a rate that the
+    /// shop does not know. So a capture that is too small grows up to the whole hold, and the account refunds the excess.
+    async fn capture(&self, id: &str, amount: Money) -> Result<(Intent, Option<Fault>), UnknownOutcome> {
+        let mut units =
+            amount::of_stripe(amount).ok_or_else(|| UnknownOutcome(format!("Stripe cannot charge {amount}")))?;
+        loop {
+            let (intent, refusal) = self.end_hold(id, "capture", ("amount_to_capture", &units.to_string())).await?;
+            let is_too_small = refusal.as_ref().is_some_and(|fault| fault.code.as_deref() == Some("amount_too_small"));
+            if !is_too_small || !(1..intent.amount).contains(&units) {
+                return Ok((intent, refusal));
+            }
+            units = intent.amount.min(units * RAISE_FACTOR);
+        }
+    }
+
+    async fn release(&self, id: &str) -> Result<(Intent, Option<Fault>), UnknownOutcome> {
+        self.end_hold(id, "cancel", ("cancellation_reason", responses::NOT_WANTED)).await
+    }
+
+    /// Returns the intent after a request, with the reason if Stripe refused that.
+    ///
+    /// Uses no idempotency key: an intent is captured or cancelled only once, and a refusal must not be replayed.
+    async fn end_hold(
+        &self,
+        id: &str,
+        verb: &str,
+        field: (&str, &str),
+    ) -> Result<(Intent, Option<Fault>), UnknownOutcome> {
+        match self.api.post(&format!("/v1/payment_intents/{id}/{verb}"), None, &[field]).await?.read()? {
+            Reply::Object(intent) => Ok((intent, None)),
+            Reply::Refused(fault) => Ok((self.look_at(id).await?, Some(fault))),
+        }
     }
 }

@@ -12,6 +12,7 @@ mod api;
 mod disputes;
 mod holds;
 mod movements;
+mod polls;
 mod refunds;
 mod repository;
 mod responses;
@@ -23,6 +24,7 @@ mod webhook;
 use std::time::{Duration, SystemTime};
 
 use api::{Api, Fault, Fields, RawResponse, Reply};
+use chrono::{DateTime, Utc};
 use database::Database;
 use domain::payment_method::HOSTED;
 use domain::{Currency, PaymentId};
@@ -34,12 +36,13 @@ use responses::{Intent, Next};
 use serde::de::IgnoredAny;
 use service::{ConfigError, Error, Token, async_methods};
 pub use settings::{StripeConfig, StripeMode};
+use sha2::{Digest, Sha256};
 pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
-    Activity, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome,
-    UnknownOutcome, WebhookSubject, webhooks_not_configured,
+    Activity, Changes, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, Poll, Polling,
+    Reversal, ReversalOutcome, UnknownOutcome, WebhookSubject, webhooks_not_configured,
 };
 
 /// Name stored in the `provider` column.
@@ -61,6 +64,8 @@ enum Begun {
 pub struct Stripe {
     api: Api,
     mode: StripeMode,
+    /// Stands for the account, which a restricted key may not read.
+    key_hash: String,
     webhook_secret: Option<Token>,
     database: Database,
 }
@@ -73,6 +78,7 @@ impl Stripe {
         Ok(Stripe {
             api: Api::new(config)?,
             mode: config.mode,
+            key_hash: hex::encode(Sha256::digest(config.secret_key.reveal())),
             webhook_secret: config.webhook_secret.clone(),
             database,
         })
@@ -234,6 +240,19 @@ impl PaymentProvider for Stripe {
 
     async fn activity(&self, charge: PaymentId, currency: Currency) -> Result<Option<Activity>, UnknownOutcome> {
         self.list_activity(charge, currency).await
+    }
+
+    fn polling(&self) -> Option<Polling> {
+        let (account, idle_minutes) = (self.key_hash.clone(), polls::IDLE_MINUTES);
+        Some(Polling { account, polls: &[Poll::Refunds, Poll::Disputes], idle_minutes })
+    }
+
+    async fn new_refunds(&self, since: DateTime<Utc>, page: Option<&str>) -> Result<Changes, UnknownOutcome> {
+        self.list_new_refunds(since, page).await
+    }
+
+    async fn changed_disputes(&self, since: DateTime<Utc>, page: Option<&str>) -> Result<Changes, UnknownOutcome> {
+        self.list_recent_disputes(since, page).await
     }
 
     async fn webhook_subject(&self, event: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {

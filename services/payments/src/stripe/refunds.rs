@@ -17,10 +17,10 @@ use crate::provider::{Activity, Reversal, ReversalOutcome, UnknownOutcome};
 
 /// A page of a list, newest first.
 #[derive(Deserialize)]
-struct Page {
-    data: Vec<Value>,
+pub(super) struct Page {
+    pub data: Vec<Value>,
     #[serde(default)]
-    has_more: bool,
+    pub has_more: bool,
 }
 
 impl Stripe {

@@ -1,5 +1,7 @@
 //! SQL for the Stripe provider. Each statement commits on its own.
 
+use std::collections::HashMap;
+
 use chrono::{DateTime, Utc};
 use database::{Database, Error};
 use domain::PaymentId;
@@ -25,7 +27,8 @@ database::statements! {
     /// The first writer wins; later ones get its session.
     ENTER_SESSION = "UPDATE stripe_sessions SET session_id = coalesce(session_id, $2) WHERE payment_id = $1
          RETURNING session_id";
-    PAYMENT_OF_INTENT = "SELECT payment_id FROM stripe_intents WHERE intent_id = $1";
+    PAYMENTS_OF_INTENTS = "SELECT intent_id, payment_id FROM stripe_intents WHERE intent_id = ANY($1)";
+    ANY_INTENT = "SELECT max(intent_id) IS NOT NULL FROM stripe_intents";
     /// Stripe remembers a key for at least 24 hours.
     USE_REFUND_KEY = "INSERT INTO stripe_refund_keys AS known (key) VALUES ($1)
          ON CONFLICT (key) DO UPDATE SET first_used_at = known.first_used_at
@@ -101,7 +104,15 @@ pub(super) async fn last_paid(database: &Database) -> Result<Option<String>, Err
     Ok(database.read().await?.query_opt(LAST_PAID, &[]).await?.map(|row| row.get("intent_id")))
 }
 
-/// Returns the payment of an intent, if it is recorded.
-pub(super) async fn payment_of_intent(database: &Database, intent: &str) -> Result<Option<PaymentId>, Error> {
-    Ok(database.read().await?.query_opt(PAYMENT_OF_INTENT, &[&intent]).await?.map(|row| row.get("payment_id")))
+/// Returns the payments of those intents that are recorded.
+pub(super) async fn payments_of_intents(
+    database: &Database,
+    intents: &[&str],
+) -> Result<HashMap<String, PaymentId>, Error> {
+    let rows = database.read().await?.query(PAYMENTS_OF_INTENTS, &[&intents]).await?;
+    Ok(rows.iter().map(|row| (row.get("intent_id"), row.get("payment_id"))).collect())
+}
+
+pub(super) async fn has_intents(database: &Database) -> Result<bool, Error> {
+    Ok(database.read().await?.query_one(ANY_INTENT, &[]).await?.get(0))
 }

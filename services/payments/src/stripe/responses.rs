@@ -130,7 +130,7 @@ pub(super) fn not_confirmed(fault: &Fault) -> Result<Next, UnknownOutcome> {
     }
 }
 
-fn is_shops_fault(fault: &Fault) -> bool {
+pub(super) fn is_shops_fault(fault: &Fault) -> bool {
     // A payment method made with the publishable key of the other mode is reported as missing, with this hint.
     let is_of_other_mode = fault.message.as_ref().is_some_and(|text| text.contains("a similar object exists in"));
     is_of_other_mode

@@ -86,7 +86,7 @@ impl Stripe {
     }
 
     async fn payment_of(&self, intent: &str) -> Result<Option<PaymentId>, UnknownOutcome> {
-        repository::payment_of_intent(&self.database, intent).await.map_err(storage_error)
+        Ok(repository::payments_of_intents(&self.database, &[intent]).await.map_err(storage_error)?.remove(intent))
     }
 
     /// Reads an object. Returns null if the account has none with this id.

@@ -21,11 +21,11 @@ impl StripeShop {
         serde_json::from_slice(&post(&self.peer, path, &form).await).unwrap()
     }
 
-    async fn refund_in_dashboard(&self, order: &Order, cents: &str) -> Value {
+    pub(super) async fn refund_in_dashboard(&self, order: &Order, cents: &str) -> Value {
         self.at_stripe(order, "/v1/refunds", ("amount", cents)).await
     }
 
-    async fn dispute(&self, order: &Order, status: &str) -> Value {
+    pub(super) async fn dispute(&self, order: &Order, status: &str) -> Value {
         self.at_stripe(order, "/_config/disputes", ("status", status)).await
     }
 
@@ -158,7 +158,7 @@ async fn refunds_and_disputes_are_recorded_from_snapshot_and_thin_events_in_any_
             assert_eq!(found, Vec::from_iter(disputed), "{format}");
             let list = disputed_orders(Some(revision)).await;
             let is_listed = list.order_ids.is_some_and(|ids| ids.contains(&order.id));
-            assert_eq!(is_listed, payment.flags().contains(&PaymentFlag::Disputed), "{statuses:?}");
+            assert!(is_listed, "its refund stops the order, whatever becomes of the dispute: {statuses:?}");
             revision = list.revision;
         }
     }
@@ -185,6 +185,7 @@ async fn a_dispute_before_its_payment_flags_the_order_even_if_disputes_cannot_be
 async fn a_thin_event_is_refused_until_its_object_can_be_read() {
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
     let url = address(&stripe.shop, &shutdown).await;
+    stripe.inject_fault("GET /v1/disputes", "forbid", 100).await;
     let order = stripe.paid("50.00").await;
     let dispute = stripe.dispute(&order, "needs_response").await;
     let status_of = async |id: &str| {

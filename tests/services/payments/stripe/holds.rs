@@ -105,6 +105,39 @@ async fn a_capture_follows_the_edits_of_its_order() {
 }
 
 #[tokio::test]
+async fn a_capture_that_stripe_refuses_is_raised_to_its_minimum_or_given_up() {
+    let stripe = StripeShop::open().await;
+    let shop = &stripe.shop;
+    let (tiny, below_minimum, declined) = tokio::join!(stripe.held(), stripe.held(), stripe.held());
+
+    post(&stripe.peer, "/_config/account", &[("settlement_minimum", "54")]).await;
+    refund(shop, &tiny, "20.00", "19.80").await;
+    assert_eq!(stripe.capture(&tiny).await.captured, euro("2.00"));
+    stripe.ends_as(&tiny, "succeeded", 20).await;
+
+    post(&stripe.peer, "/_config/account", &[("settlement_minimum", "2001")]).await;
+    let reject = async |code| {
+        post(&stripe.peer, "/_config/faults", &[("path", "/capture"), ("how", "reject"), ("code", code)]).await
+    };
+    reject("card_declined").await;
+    for order in [&declined, &below_minimum] {
+        let payment = stripe.capture(order).await;
+        assert_eq!((payment.has_lost_hold(), payment.failure_code.as_deref()), (true, Some("CAPTURE_REFUSED")));
+        assert_eq!(shop.wait_for_event(order, "BalanceChanged", 1).await["balance_due"]["amount"], "20.00");
+        stripe.ends_as(order, "canceled", 0).await;
+    }
+    assert!(payments::holds_at_risk(&shop.service).await.unwrap().unwrap().contains("stripe refused the capture"));
+
+    // The merchant can repair their account while the hold lasts.
+    post(&stripe.peer, "/_config/account", &[("settlement_minimum", "0")]).await;
+    let delayed = stripe.held().await;
+    reject("account_invalid").await;
+    stripe.capture(&delayed).await;
+    stripe.ends_as(&delayed, "succeeded", 2000).await;
+    stripe.shop.close().await;
+}
+
+#[tokio::test]
 async fn a_hold_ends_once_whichever_response_is_lost() {
     let stripe = StripeShop::open().await;
     let shop = &stripe.shop;

@@ -7,6 +7,7 @@ mod delayed;
 mod double;
 mod holds;
 mod movements;
+mod polls;
 mod refunds;
 mod sessions;
 mod stalled;

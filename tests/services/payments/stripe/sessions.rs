@@ -276,6 +276,8 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     post(&stripe.peer, "/_config/pay_session", &[("id", &session), ("method", "sepa_debit")]).await;
     post(&stripe.peer, "/_config/settle", &[("id", &session), ("outcome", "failed")]).await;
     provider.void(&charge).await.unwrap();
+    provider.new_refunds(chrono::DateTime::UNIX_EPOCH, Some("re_unknown")).await.unwrap();
+    assert_eq!(provider.changed_disputes(chrono::Utc::now(), None).await.unwrap().disputes.len(), 1);
 
     let traffic = String::from_utf8(post(&stripe.peer, "/_config/typescript", &[]).await).unwrap();
     let create = traffic.lines().find(|line| line.contains("SessionCreateParams")).unwrap();

@@ -2,6 +2,7 @@
 
 use database::{Database, Error};
 use domain::OrderId;
+use payments_client::protection::MAX_UNSHIPPED_ORDERS;
 use uuid::Uuid;
 
 database::statements! {
@@ -14,6 +15,16 @@ database::statements! {
         RETURNING order_id, token";
     FINISH_REPORT = "DELETE FROM delivery_reports WHERE order_id = $1 AND token = $2";
     RELEASE_REPORT = "UPDATE delivery_reports SET leased_until = NULL WHERE order_id = $1";
+    /// PayPal can also pay the balance of an edit or of a manual method.
+    UNSHIPPED_ORDERS = "SELECT id FROM (
+            SELECT id, edited, payment_method FROM orders WHERE status = 'CONFIRMED' ORDER BY id DESC LIMIT 10000) AS newest
+        WHERE edited OR payment_method IN ('paypal', 'bank_transfer', 'cash_on_delivery') ORDER BY id DESC LIMIT $1";
+}
+
+/// Returns the newest orders that have yet to ship and can have a PayPal payment.
+pub(super) async fn unshipped(database: &Database) -> Result<Vec<OrderId>, Error> {
+    let rows = database.read().await?.query(UNSHIPPED_ORDERS, &[&i64::from(MAX_UNSHIPPED_ORDERS)]).await?;
+    Ok(rows.iter().map(|row| row.get("id")).collect())
 }
 
 /// Leases the report that has been due longest, and returns its order and token.

@@ -60,7 +60,8 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
 
 /// Refuses to hand over the goods of an order that is among the `disputed` ones.
 pub fn check_undisputed(id: OrderId, disputed: &[OrderId]) -> Result<(), Error> {
-    let message = "a payment of this order is disputed; check it, and confirm with ship_anyway";
+    let message =
+        "a payment of this order is disputed, or was refunded at the provider; check it, and confirm with ship_anyway";
     if disputed.contains(&id) { Err(Error::conflict("payment_disputed", message)) } else { Ok(()) }
 }
 

@@ -188,7 +188,8 @@ impl Sale {
         let refund = self.new_refund(actual.id, RefundKind::Amount, shares);
         self.refunds.push(Refund {
             reason: Some(actual.reason.clone()),
-            created_at: actual.created_at,
+            // Its shares follow from the ledger as it is now.
+            created_at: if actual.was_found_late() { actual.updated_at } else { actual.created_at },
             part_of: actual.part_of,
             ..refund
         });
@@ -263,6 +264,8 @@ impl Sale {
         if refund.kind == RefundKind::Amount {
             // A part of a refund by line has had its email, and a chargeback is the customer's own doing.
             let is_emailed = !is_old && actual.part_of.is_none() && actual.origin != RefundOrigin::Dispute;
+            // Weeks later, an email would read like a second refund.
+            let is_emailed = is_emailed && !actual.was_found_late();
             if is_emailed && is_settled && refund.status == RefundStatus::Succeeded && self.state.is_sold() {
                 self.changes.plain_refunds.push(refund.id);
             }

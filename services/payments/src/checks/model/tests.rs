@@ -97,6 +97,21 @@ fn a_manual_record_stands_for_earlier_refunds_only() {
 }
 
 #[test]
+fn any_manual_record_stands_for_what_happened_before_the_first_poll() {
+    let in_hours = |hours| Utc::now() + TimeDelta::hours(hours);
+    for (minor, made_at, expected) in [(1000, 1, 1000), (1500, -1, 1500), (400, 1, 1000), (1000, 3, 2000)] {
+        let mut books = paid();
+        books.first_polled_at = Some(in_hours(2));
+        request(&mut books, 1000, Some(RETURNED_ELSEWHERE));
+        let refunds = [ProviderRefund { created_at: in_hours(made_at), ..listed("re_1", minor, Succeeded) }];
+        for _ in 0..2 {
+            books.reconcile(&refunds, &[]).unwrap();
+            assert_eq!(promised_and_refunded(&books), (expected, expected), "{minor} at {made_at}");
+        }
+    }
+}
+
+#[test]
 fn several_manual_records_can_stand_for_one_refund() {
     let mut books = paid();
     request(&mut books, 500, Some(RETURNED_ELSEWHERE));
