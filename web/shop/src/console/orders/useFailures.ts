@@ -6,7 +6,16 @@ interface Failure {
 }
 
 /** Codes whose reason adds nothing. Other reasons name products, or have unknown codes. */
-const SAID_BY_NAME = ['PAYMENT_DECLINED', 'EXPIRED', 'ORDER_CALLED_OFF', 'INVALID_PAYMENT_METHOD', 'PAYMENT_UNAVAILABLE', 'HOLD_LOST', 'HOLD_RELEASED']
+const SAID_BY_NAME = [
+  'PAYMENT_DECLINED',
+  'EXPIRED',
+  'ORDER_CALLED_OFF',
+  'INVALID_PAYMENT_METHOD',
+  'PAYMENT_UNAVAILABLE',
+  'CAPTURE_REFUSED',
+  'HOLD_LOST',
+  'HOLD_RELEASED',
+]
 /** A reason with an id is only shown under "Technical details". */
 const UUID = /[\da-f]{8}(-[\da-f]{4}){3}/
 

@@ -20,6 +20,7 @@ const DETAILS = { text: 'consoleStatus.links.details', to: { name: 'console-stat
 const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   no_payment_method: setting('payments'),
   payment_key_refused: setting('payments'),
+  payment_polls_failing: setting('payments'),
   emails_failing: setting('email'),
   backups_off: setting('backups'),
   withdrawal_form_off: setting('returns#legal'),
