@@ -17,7 +17,7 @@ use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, Crea
 
 use crate::gateway::support::{Running, keys, post};
 
-/// The only key that the fake knows. It has SYSTEM_READ and ORDERS_READ.
+/// The only key that the fake knows. It has SYSTEM_READ, ORDERS_READ and REPORTS_READ.
 pub const KEY: &str = "prost_sk_known";
 const KEY_ID: UserId = UserId(uuid::Uuid::from_u128(7));
 const LIST: &str = "{ apiKeys { edges { node { id } } } }";
@@ -67,7 +67,7 @@ impl ApiKeysApi for FakeKeys {
             return Err(Error::unauthenticated("invalid_api_key", "the API key is missing or not valid"));
         }
         let claims = Claims::new(KEY_ID, "", "Warehouse", Role::User);
-        let scopes = [Permission::SystemRead, Permission::OrdersRead].into_iter().collect();
+        let scopes = [Permission::SystemRead, Permission::OrdersRead, Permission::ReportsRead].into_iter().collect();
         let token = keys().sign(&Claims { exp: claims.iat + 60, ver: Some(0), scopes, api_key: true, ..claims })?;
         let key_expires_at = *self.expires_at.lock().unwrap();
         Ok(ApiKeyToken { token: Secret::new(token.reveal()), expires_in: 60, key_expires_at })
