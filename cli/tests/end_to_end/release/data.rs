@@ -2,6 +2,7 @@
 
 mod continuous;
 mod disputes;
+mod people;
 mod retries;
 mod stock;
 
@@ -22,6 +23,8 @@ use crate::support::app::App;
 use crate::support::{Client, Shop, Transport, oracle};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// The password of every account that `snapshot.py` registers.
+const PASSWORD: &str = "an example password";
 
 /// Empties a database. The services' roles belong to the server, so they stay for the dump's grants.
 const DROP_SCHEMAS: &str = "DO $$ DECLARE name text; BEGIN
@@ -200,16 +203,19 @@ async fn migrate_and_sell(version: &str) -> Shop {
     let mut recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
     assert_has_unfinished_work(&shop).await;
     let partly_shipped = if version == "0.4.0" { Some(stock::ship_in_part(&shop).await) } else { None };
+    let has_disputes = matches!(version, "0.5.0" | "0.6.0");
 
     shop.run(&["migrate", "up"]);
-    if version == "0.5.0" {
+    if has_disputes {
         assert_read_models_are_filled(&shop).await;
     }
     shop.start_with("all", &[("WEBHOOKS_ALLOW_PRIVATE", "true")]);
     shop.ready().await;
     // This comes first, because staff can ship as soon as the shop is ready.
-    if version == "0.5.0" {
+    if has_disputes {
         disputes::assert_shipping_is_refused(&shop).await;
+    }
+    if version == "0.5.0" {
         let owner = shop.database.owner().await;
         let unweighed = "SELECT count(*) FROM catalog.products WHERE is_bundle AND contents_weight IS NULL";
         let is_done = || async { oracle::count(&owner, unweighed).await == 0 };
@@ -265,6 +271,15 @@ async fn the_data_of_0_5_0_migrates_and_keeps_selling_with_its_disputes_and_cust
     assert_apps_get_customer_tags(&shop).await;
 }
 
+#[tokio::test]
+async fn the_data_of_0_6_0_migrates_and_keeps_selling_with_its_card_holds_and_guest_orders() {
+    let shop = Box::pin(migrate_and_sell("0.6.0")).await;
+    assert_serves_download(&shop).await;
+    disputes::ship_anyway(&shop).await;
+    assert_apps_get_customer_tags(&shop).await;
+    people::assert_only_a_verified_account_sees_guest_orders(&shop).await;
+}
+
 /// Cart and orders must not wait for another service of this release.
 async fn assert_read_models_are_filled(shop: &Shop) {
     let owner = shop.database.owner().await;
@@ -287,9 +302,8 @@ async fn assert_serves_download(shop: &Shop) {
 async fn assert_apps_get_customer_tags(shop: &Shop) {
     let (app, admin) = (App::start().await, shop.client().signed_in(Role::Admin));
     app.connect(&admin, &["CHECKOUT_RULES"]).await;
-    let password = Snapshot::of("0.5.0").json("responses.json")["password"].take();
     let tags = eventually(TIMEOUT, || async {
-        buy(shop, password.as_str().expect("a password")).await;
+        buy(shop, PASSWORD).await;
         let request = app.books().validated.pop().ok_or("the app got no checkout")?;
         Ok(request["customer"]["tags"].clone())
     });
@@ -371,6 +385,15 @@ const ROWS_SINCE_0_5_0: [&str; 11] = [
     "file, md5(content) FROM cart.fonts",
     "issuer, subject, user_id FROM users.identities",
 ];
+const ROWS_SINCE_0_6_0: [&str; 7] = [
+    "id, hold, hold_lost, was_held FROM orders.orders",
+    "id, may_hold, held FROM payments.payments",
+    "order_id, product_id, shipped FROM orders.stock_moves",
+    "product_id, location_id FROM catalog.stock_counts",
+    "customer_id FROM orders.tag_changes",
+    "user_id, is_proven FROM users.identities",
+    "id, email_verified, closed_on_request, permissions FROM users.users",
+];
 
 /// This snapshot has no product export.
 async fn restore_and_retry_0_2_0() {
@@ -393,8 +416,10 @@ async fn restore_and_retry(version: &str, further_rows: &[&str], secrets: u32, v
 #[tokio::test]
 async fn the_backup_the_export_and_the_retries_of_a_release_match_its_dump() {
     let rows_of_0_4_0 = [&ROWS_SINCE_0_3_0[..], &ROWS_SINCE_0_4_0].concat();
-    Box::pin(restore_and_retry("0.5.0", &[&rows_of_0_4_0[..], &ROWS_SINCE_0_5_0].concat(), 14, 17)).await;
+    let rows_of_0_5_0 = [&rows_of_0_4_0[..], &ROWS_SINCE_0_5_0].concat();
+    Box::pin(restore_and_retry("0.6.0", &[&rows_of_0_5_0[..], &ROWS_SINCE_0_6_0].concat(), 14, 17)).await;
     if testkit::is_exhaustive() {
+        Box::pin(restore_and_retry("0.5.0", &rows_of_0_5_0, 14, 17)).await;
         Box::pin(restore_and_retry("0.4.0", &rows_of_0_4_0, 10, 14)).await;
         Box::pin(restore_and_retry("0.3.0", &ROWS_SINCE_0_3_0, 6, 10)).await;
         Box::pin(restore_and_retry_0_2_0()).await;
@@ -408,7 +433,7 @@ fn every_snapshot_has_data_tests() {
     versions.sort_unstable();
     assert_eq!(
         versions,
-        ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"],
+        ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"],
         "add the release's tests to data.rs and data/continuous.rs"
     );
 }

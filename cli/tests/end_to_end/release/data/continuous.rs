@@ -129,8 +129,9 @@ async fn recover(version: &str) {
 
 #[tokio::test]
 async fn a_continuous_backup_of_a_release_is_recovered() {
-    Box::pin(recover("0.5.0")).await;
+    Box::pin(recover("0.6.0")).await;
     if testkit::is_exhaustive() {
+        Box::pin(recover("0.5.0")).await;
         Box::pin(recover("0.4.0")).await;
     }
 }

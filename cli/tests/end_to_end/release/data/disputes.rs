@@ -1,4 +1,4 @@
-//! The disputed orders of an upgraded 0.5.0 shop. None of them has shipped.
+//! The disputed orders of an upgraded shop of 0.5.0 or later. None of them has shipped.
 
 use serde_json::{Value, json};
 use service::Role;

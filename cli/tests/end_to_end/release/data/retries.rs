@@ -85,8 +85,9 @@ fn remove_session(value: &mut Value) {
 /// Starts an upgraded shop, and repeats every request.
 pub async fn repeat(snapshot: &Snapshot, mut shop: Shop, recording: &Recording) {
     assert!(recording.retries.len() > 100, "only {} requests were recorded", recording.retries.len());
-    // Each poll of an open payment page changes its row.
-    let stop_polls = "UPDATE payments.payments SET next_attempt_at = 'infinity' WHERE status = 'pending' AND polls > 0";
+    // Each poll of an open payment page or a card hold changes its row.
+    let stop_polls = "UPDATE payments.payments SET next_attempt_at = 'infinity'
+        WHERE status = 'pending' AND polls > 0 OR status = 'authorized'";
     shop.database.owner().await.batch_execute(stop_polls).await.expect("stop the polls");
     shop.start("all");
     shop.ready().await;
