@@ -2,6 +2,7 @@
 
 pub mod address_book;
 pub mod export;
+mod guest_session;
 pub mod mutations;
 pub mod permissions;
 pub mod provider_login;

@@ -3,6 +3,7 @@
 mod batch;
 pub mod changes;
 mod customers;
+mod erasure;
 mod handlers;
 pub mod history;
 mod links;

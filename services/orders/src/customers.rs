@@ -1,5 +1,6 @@
 //! Customer records, and the task that keeps them in step with users and orders. See ADR 56.
 
+pub(crate) mod erasure;
 pub mod imported;
 pub(crate) mod repository;
 pub(crate) mod summaries;
@@ -16,13 +17,14 @@ use products_client::reviews::ReviewsApi;
 use service::changes::ChangeQuery;
 use service::jobs::{HOUR, Jobs, Next};
 use service::{Caller, Error, Found, TokenKeys};
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, Notify};
 use users_client::changes::UserChangesApi;
-use users_client::{MAX_IDS, User, UsersApi};
+use users_client::erasure::UserErasureApi;
+use users_client::{MAX_IDS, User, UsersApi, UsersClient};
 
 use self::repository::{feed, projection};
 use self::tags::TagSender;
-use crate::lifecycle::erasure;
+use crate::lifecycle::erasure::payments;
 use crate::record::repository::reminder_queue;
 use crate::{Orders, SERVICE};
 
@@ -43,6 +45,9 @@ pub struct Customers {
     pub(crate) keys: TokenKeys,
     pub(crate) accounts: Arc<dyn UsersApi>,
     feed: Arc<dyn UserChangesApi>,
+    pub(crate) closures: Arc<dyn UserErasureApi>,
+    /// Wakes the job that erases closed users.
+    erasure_due: Notify,
     payments: Arc<dyn PaymentErasureApi>,
     pub(crate) reviews: Arc<dyn ReviewsApi>,
     pub(crate) tags: TagSender,
@@ -55,14 +60,24 @@ impl Customers {
     pub fn new(
         orders: Arc<Orders>,
         keys: TokenKeys,
-        accounts: Arc<dyn UsersApi>,
-        feed: Arc<dyn UserChangesApi>,
+        users: Arc<UsersClient>,
         payments: Arc<dyn PaymentErasureApi>,
         reviews: Arc<dyn ReviewsApi>,
         cart: Arc<dyn CustomerTagsApi>,
     ) -> Arc<Customers> {
         let tags = TagSender::new(orders.database.clone(), cart, keys.clone());
-        Arc::new(Customers { orders, keys, accounts, feed, payments, reviews, tags, applying: Mutex::new(()) })
+        Arc::new(Customers {
+            orders,
+            keys,
+            accounts: users.clone(),
+            feed: users.clone(),
+            closures: users,
+            erasure_due: Notify::new(),
+            payments,
+            reviews,
+            tags,
+            applying: Mutex::new(()),
+        })
     }
 
     pub(crate) fn database(&self) -> &Database {
@@ -104,8 +119,13 @@ impl Customers {
                 reminder_queue::note_buyers(&self.database().write_autocommit().await?, &batch.users).await?;
             }
             let (is_full, users) = (batch.is_full(), self.users(&batch.users).await?);
-            self.database().write_batch(move |tx| Box::pin(projection::apply(tx, batch, users))).await?;
-            Ok(has_more || is_full)
+            let has_closed = users.iter().any(User::is_closed);
+            let has_queued =
+                self.database().write_batch(move |tx| Box::pin(projection::apply(tx, batch, users))).await?;
+            if has_closed {
+                self.erasure_due.notify_one();
+            }
+            Ok(has_more || is_full || has_queued)
         })
     }
 
@@ -121,15 +141,15 @@ impl Customers {
     }
 
     pub(crate) async fn forward_erasures(&self) -> Result<Next, Error> {
-        erasure::payments::forward(self.database(), &*self.payments, &*self.reviews, &self.as_service()?).await
+        payments::forward(self.database(), &*self.payments, &*self.reviews, &self.as_service()?).await
     }
 
     /// Returns a user; `None` if the account is closed.
     pub(crate) async fn user(&self, id: UserId) -> Result<Option<User>, Error> {
-        Ok(self.users(&[id]).await?.pop())
+        Ok(self.users(&[id]).await?.pop().filter(|user| !user.is_closed()))
     }
 
-    /// Returns those of these users who are not closed.
+    /// Returns those of these users who are open, or closed and not yet erased.
     pub(crate) async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
         let (caller, mut users) = (self.as_service()?, Vec::new());
         for some in ids.chunks(MAX_IDS) {
@@ -139,7 +159,7 @@ impl Customers {
     }
 }
 
-/// Applies changes of users and orders to the customer records, and passes erasures and tags on, until shutdown.
+/// Applies changes of users and orders to the customer records, erases closed users, and passes erasures and tags on, until shutdown.
 pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let apply = || async {
@@ -155,6 +175,10 @@ pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'stati
                 .retry_after(MAX_PAUSE)
                 .interruptible()
                 .run(apply),
+            jobs.every(customers.orders.config.reconcile_interval, "erase closed accounts")
+                .woken_by(&customers.erasure_due)
+                .interruptible()
+                .run(|| customers.erase_closed_users()),
             jobs.every(HOUR, "prune customer events").interruptible().run(|| feed::prune(customers.database())),
             jobs.every(FORWARD_INTERVAL, "send customer tags")
                 .slower_when_idle()

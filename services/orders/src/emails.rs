@@ -8,7 +8,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use cart_client::pages::PagesApi;
-use chrono::{NaiveDate, Utc};
+use chrono::NaiveDate;
 use database::{Batcher, Lookup};
 use domain::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Dispatch, Due, Mailer, REMINDER, Recipient, Recipients, UNSUBSCRIBE_URL};
@@ -33,6 +33,7 @@ use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
 use crate::customers::Customers;
+use crate::customers::erasure::DELETED;
 use crate::record::model::REVIEW_INVITATION;
 use crate::record::occasions::ANNOUNCES;
 use crate::record::typed_text;
@@ -70,8 +71,7 @@ impl Sources {
             return Ok(None);
         }
         let Some(customer) = self.recipient(order.user_id).await? else { return Ok(None) };
-        // Browsers send a fragment neither to the server nor in `Referer`.
-        let path = format!("/orders/{id}/view#token={}", links::sign(&self.keys, id, &customer.email, Utc::now()));
+        let path = links::path(&self.keys, id, &customer.email);
         let was_paid = email.data["was_paid"].as_bool().unwrap_or(true);
         let mut data =
             json!({ "number": order.number_or_short(), "order_path": path, "was_paid": was_paid, "order": order });
@@ -158,7 +158,7 @@ impl Recipients for Sources {
         {
             return Ok(recipient);
         }
-        let Some(customer) = self.reminders.customers.user(email.user_id).await? else { return Ok(None) };
+        let Some(customer) = self.reminders.customers.users(&[email.user_id]).await?.pop() else { return Ok(None) };
         Box::pin(self.orders.previous_holder(email, &customer)).await
     }
 
@@ -192,6 +192,9 @@ impl Recipients for Sources {
         }
         if email.template == GIFT_CARD || email.template == GIFT {
             return self.orders.gift_card_email(email).await;
+        }
+        if email.template == DELETED {
+            return Box::pin(self.reminders.customers.deletion_email(email)).await.map(Some);
         }
         let mut reminder = None;
         if email.data[REMINDER].is_string() {
@@ -265,12 +268,13 @@ fn add_tracking_urls(data: &mut Value) {
     }
 }
 
-/// Returns a batcher that finds the recipients of many emails with one request. A closed account has none.
+/// Returns a batcher that finds the recipients of many emails with one request. An erased user has none.
 fn recipients(customers: Arc<Customers>) -> Batcher<UserId, Option<Recipient>, Error> {
     Batcher::new(move |ids: Vec<UserId>, _| {
         let customers = Arc::clone(&customers);
         Box::pin(async move {
-            let users = customers.users(&ids).await?;
+            let mut users = customers.users(&ids).await?;
+            users.retain(|user| !user.email.is_empty());
             let recipient = |user: &User| Recipient { name: user.called().to_owned(), email: user.email.clone() };
             Ok(ids.iter().map(|id| Some(Ok(users.iter().find(|user| user.id == *id).map(recipient)))).collect())
         })

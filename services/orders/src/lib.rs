@@ -17,10 +17,11 @@ mod forms;
 pub mod lifecycle;
 mod record;
 pub mod reminders;
+mod retention;
 mod reviews;
 mod start;
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 pub use background::background;
@@ -31,7 +32,7 @@ use checkout::guards::cards::CardProvider;
 use checkout::placement::Placements;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
-use database::{Database, Lookup, OldRows};
+use database::{Database, Lookup};
 use domain::OrderId;
 pub use emails::deliver_emails;
 use include_dir::{Dir, include_dir};
@@ -112,7 +113,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         api::history::repository::ALL,
         customers::imported::repository::reads::ALL,
         customers::imported::repository::writes::ALL,
-        customers::imported::retention::ALL,
+        customers::erasure::repository::ALL,
+        retention::repository::ALL,
         customers::summaries::repository::ALL,
         after_sale::fulfillments::tracking_files::repository::ALL,
         accounting::reconciliation::ALL,
@@ -152,8 +154,8 @@ pub struct OrdersConfig {
     pub compensation_delay_max: Duration,
     /// How often the watchdog polls for expired sagas, and the invoice worker for queued orders.
     pub watch_interval: Duration,
-    /// Days after placement until a finished order's address is erased. Also applies to withdrawals that are done.
-    pub addresses_kept_days: i32,
+    /// Days after placement until a finished order's address and notes are erased, in place of the shop's retention period.
+    pub addresses_kept_days: Option<i32>,
     /// Days after placement until a finished order is deleted, at least [`events::OrderDeleted::EARLIEST_DAYS`]. `None`
     /// keeps orders forever.
     pub kept_days: Option<i32>,
@@ -180,7 +182,7 @@ impl OrdersConfig {
             compensation_delay: Duration::from_secs(10),
             compensation_delay_max: Duration::from_secs(5 * 60),
             watch_interval: Duration::from_secs(1),
-            addresses_kept_days: 180,
+            addresses_kept_days: None,
             kept_days: None,
             reconcile_interval: Duration::from_secs(60),
             hearing_time: Duration::from_secs(30),
@@ -215,7 +217,7 @@ pub struct Orders {
     apps: Option<after_sale::apps::Apps>,
     stockroom: Option<after_sale::stockroom::Stockroom>,
     labels_due: tokio::sync::Notify,
-    addresses: OldRows,
+    scans: Mutex<Option<Arc<retention::Scans>>>,
     placements: Placements,
     placing: checkout::placement::InFlight,
     buyers: Buyers,
@@ -247,7 +249,6 @@ impl Orders {
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.clone().map(|payments| CardProvider::new(payments));
-        let addresses = lifecycle::erasure::addresses(config.addresses_kept_days);
         let placements = checkout::placement::batcher(database.clone(), config.reservation_deadline);
         let stored_responses = StoredResponses::new(database.clone());
         let shop = config.shop.clone();
@@ -276,12 +277,12 @@ impl Orders {
             apps,
             stockroom,
             labels_due: tokio::sync::Notify::new(),
+            scans: Mutex::default(),
             placements,
             placing: checkout::placement::InFlight::default(),
             stored_responses,
             by_id,
             timelines,
-            addresses,
             config,
         })
     }

@@ -13,6 +13,7 @@ use orders_client::customers::CustomersApi;
 use orders_client::downloads::DownloadsApi;
 use orders_client::drafts::DraftOrdersApi;
 use orders_client::edits::OrderEditsApi;
+use orders_client::erasure::ErasureApi;
 use orders_client::forms::FormsApi;
 use orders_client::gift_cards::OrderGiftCardsApi;
 use orders_client::history::OrderHistoryApi;
@@ -61,7 +62,7 @@ use crate::drafts::Drafts;
 use crate::forms::Forms;
 use crate::reminders::Reminders;
 use crate::reviews::Reviews;
-use crate::{Orders, OrdersConfig, Peers, api, background, consumers, deliver_emails, reminders};
+use crate::{Orders, OrdersConfig, Peers, api, background, consumers, deliver_emails, reminders, retention};
 
 /// The services that orders calls.
 pub struct Clients {
@@ -89,15 +90,8 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     };
     let orders = Orders::with_peers(database.clone(), cart.clone(), cart.clone(), peers, config);
     let links = Links::new(orders.clone(), users.clone(), keys.clone());
-    let customers = Customers::new(
-        orders.clone(),
-        keys.clone(),
-        users.clone(),
-        users.clone(),
-        payments.clone(),
-        products.clone(),
-        cart.clone(),
-    );
+    let customers =
+        Customers::new(orders.clone(), keys.clone(), users.clone(), payments.clone(), products.clone(), cart.clone());
     let reminders = Reminders::new(customers.clone(), products.clone());
     let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
     let downloads = Downloads::new(links.clone(), products.clone());
@@ -108,6 +102,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     tasks.spawn("orders", background(orders.clone(), transport.clone(), jobs.clone()));
     tasks.spawn("buyers", report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
     tasks.spawn("customers", customers::follow_changes(customers.clone(), jobs.clone()));
+    tasks.spawn("retention", retention::run_daily(customers.clone(), jobs.clone()));
     tasks.spawn("reminders", reminders::queue_due(reminders.clone(), jobs.clone()));
     tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
     tasks.spawn("unsold files", prune_unsold_files(orders.clone(), products.clone(), keys.clone(), jobs.clone()));
@@ -134,6 +129,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         .with::<dyn RemindersApi>(reminders)
         .with::<dyn CustomersApi>(customers.clone())
         .with::<dyn OrderReviewsApi>(Arc::new(Reviews { customers: customers.clone(), links: links.clone() }))
+        .with::<dyn ErasureApi>(customers.clone())
         .with::<dyn ImportedApi>(customers.clone())
         .with::<dyn OrderImportApi>(Importer::new(database.clone(), users.clone()))
         .with::<dyn OrderSummariesApi>(customers.clone())
@@ -163,6 +159,7 @@ fn problems(orders: Arc<Orders>) -> Vec<Source> {
         Source::new(Kind::CheckoutsFailing, database, stalled),
         Source::new(Kind::VatThresholdPassed, sales.clone(), DistanceSales::passed),
         Source::new(Kind::VatThresholdNear, sales, DistanceSales::near),
+        Source::new(Kind::RetentionUnconfirmed, orders.clone(), retention::unconfirmed),
         Source::new(Kind::WithdrawalFormOff, orders, |orders| async move {
             let shop = orders.config.shop.get();
             let is_missing = shop.live && shop.seller.is_in_eu() && !shop.withdrawal_form;

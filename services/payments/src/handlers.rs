@@ -30,13 +30,13 @@ impl PaymentsApi for Payments {
     }
 
     async fn payment(&self, caller: &Caller, id: PaymentId) -> Result<Payment, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         let db = self.database.read().await?;
-        shown::payment_by_id(&db, id, owner).await?.ok_or_else(not_found)
+        shown::payment_by_id(&db, id, owner.as_deref()).await?.ok_or_else(not_found)
     }
 
     async fn payments_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Payment>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
@@ -46,7 +46,7 @@ impl PaymentsApi for Payments {
             .await?
             .into_iter()
             .flatten()
-            .filter_map(|payment| shown::visible(payment, owner))
+            .filter_map(|payment| shown::visible(payment, owner.as_deref()))
             .collect())
     }
 

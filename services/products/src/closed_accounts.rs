@@ -35,7 +35,7 @@ async fn check_page(products: &Products, users: &UsersClient, keys: &TokenKeys, 
     }
     let caller = Caller::of_service(crate::SERVICE, keys)?;
     let open = users.users_by_ids(&caller, &members).await?;
-    members.retain(|member| open.iter().all(|user| user.id != *member));
+    members.retain(|member| open.iter().all(|user| user.id != *member || user.is_closed()));
     if !members.is_empty() {
         // A users service of the previous release lacks the route.
         let on_request = users.closed_on_request(&caller, &members).await.found()?.unwrap_or_default();

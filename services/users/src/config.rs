@@ -17,6 +17,7 @@ const MAX_COST: u32 = 16;
 const MAX_THREADS: usize = 256;
 /// Bounds the number of passwords in memory. Requests in a longer queue would time out anyway.
 const MAX_QUEUE: usize = 100_000;
+const GUESTS_KEPT: &str = "GUESTS_KEPT_DAYS";
 /// No request lasts longer than this, whatever its timeout.
 const MAX_WAIT_S: u64 = 600;
 
@@ -41,8 +42,8 @@ pub struct UsersConfig {
     pub login_window: Duration,
     /// How long a refresh token can be used.
     pub refresh_lifetime: Duration,
-    /// Age after which a guest without an active session is anonymised.
-    pub guests_kept: Duration,
+    /// The age in days at which a guest expires, in place of the shop's retention period.
+    pub guests_kept_days: Option<i32>,
     /// The limit per network on guests who have not ordered.
     pub new_guests: Quota,
     /// Whether the shop sends email.
@@ -71,7 +72,7 @@ impl UsersConfig {
             login_failures: 10,
             login_window: Duration::from_secs(15 * 60),
             refresh_lifetime: Duration::from_secs(30 * 24 * 60 * 60),
-            guests_kept: Duration::from_secs(180 * 24 * 60 * 60),
+            guests_kept_days: None,
             new_guests: Quota { limit: 5000, window: Duration::from_secs(60 * 60) },
             sends_email: false.into(),
             backend_url: None,
@@ -102,7 +103,7 @@ impl UsersConfig {
             login_failures: positive(env, "LOGIN_FAILURES", default.login_failures)?,
             login_window: Duration::from_secs(window_s),
             refresh_lifetime: days("REFRESH_TOKEN_DAYS", default.refresh_lifetime)?,
-            guests_kept: days("GUESTS_KEPT_DAYS", default.guests_kept)?,
+            guests_kept_days: env.get(GUESTS_KEPT).map(|_| within(env, GUESTS_KEPT, 1, 1..=1_000_000)).transpose()?,
             new_guests: Quota {
                 limit: positive(env, "GUESTS_PER_NETWORK", default.new_guests.limit)?,
                 window: Duration::from_secs(guests_window_s),

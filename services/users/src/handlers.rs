@@ -15,18 +15,19 @@ use users_client::{
     UsersClient,
 };
 
+use crate::erasure::{self, close};
+use crate::joins::check_not_moved;
 use crate::model::{self, Attempt};
 use crate::openid::repository as identities;
 use crate::repository::guests::NewGuest;
 use crate::repository::roles::{self, AccountRole};
-use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
+use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests};
 use crate::resets::{self, Link};
 use crate::sessions::{RefreshToken, SUCCESSORS, invalid_credentials, token_hash, too_many_failures};
-use crate::{Users, imports, password_hash};
+use crate::{Users, email_changes, imports, password_hash, verification};
 
 const SET_ROLE: Action = Action::named("user.set_role");
 pub(crate) const UPDATE: Action = Action::named("user.update");
-const CLOSE: Action = Action::named("user.close");
 
 pub(crate) fn not_found() -> Error {
     Error::not_found("user_not_found", "user not found")
@@ -90,18 +91,6 @@ pub(crate) async fn lock_unless_last_admin(tx: &Transaction, id: UserId) -> Resu
     Ok(standing)
 }
 
-/// Anonymises an account with the imported guests of its verified address, and ends its sessions. Writes an audit entry
-/// if it is not the caller's own.
-pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Result<(), Error> {
-    check_may_change(tx, caller, id).await?;
-    // Lock first: if two admins close each other's accounts, the second is no longer an admin.
-    lock_unless_last_admin(tx, id).await?;
-    audit_admin_change(tx, caller, id, CLOSE).await?;
-    let mut ids = imports::repository::guests_of(tx, id).await?;
-    ids.push(id);
-    repository::close_on_request(tx, &ids).await
-}
-
 /// Returns a username for a guest who creates an account without choosing one.
 pub(crate) async fn free_username(tx: &Transaction, id: UserId) -> Result<String, Error> {
     let guest = repository::find(tx, id).await?.ok_or_else(not_found)?;
@@ -138,13 +127,20 @@ async fn rotate_refresh_token(
 #[async_methods]
 impl UsersApi for Users {
     async fn register(&self, caller: &Caller, input: Register) -> Result<Registered, Error> {
+        // A retry may use another language.
+        let (language, input) = (self.email_language(input.language), Register { language: None, ..input });
         let operation = Operation::new(UsersClient::REGISTER, caller, None, &input)?;
         let account = model::new_account(input)?;
         let hash = self.hasher.hash(caller.address, account.password.clone()).await?;
         let id = UserId::new();
         let token = RefreshToken::of_registration(&self.keys, id).stored(self.config.refresh_lifetime);
+        let network = caller.address;
         let user = idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { repository::insert(tx, id, &account.email, &account.username, &hash, &token).await })
+            Box::pin(async move {
+                let user = repository::insert(tx, id, &account.email, &account.username, &hash, &token).await?;
+                verification::offer(tx, &user, network, language).await?;
+                Ok(user)
+            })
         })
         .await?;
         self.registered(user)
@@ -160,7 +156,8 @@ impl UsersApi for Users {
     }
 
     async fn keep_account(&self, caller: &Caller, input: KeepAccount) -> Result<LoginAnswer, Error> {
-        let id = caller.user()?.user_id;
+        let (id, network) = (caller.user()?.user_id, caller.address);
+        let (language, input) = (self.email_language(input.language), KeepAccount { language: None, ..input });
         let operation = Operation::new(UsersClient::KEEP_ACCOUNT, caller, None, &input)?;
         let (username, password) = model::kept_account(input)?;
         let hash = self.hasher.hash(caller.address, password).await?;
@@ -175,7 +172,9 @@ impl UsersApi for Users {
                     Some(chosen) => chosen,
                     None => free_username(tx, id).await?,
                 };
-                guests::keep(tx, id, &username, &hash, &token).await
+                let user = guests::keep(tx, id, &username, &hash, &token).await?;
+                verification::offer(tx, &user, network, language).await?;
+                Ok(user)
             })
         })
         .await?;
@@ -275,7 +274,9 @@ impl UsersApi for Users {
     async fn profile(&self, caller: &Caller, id: UserId) -> Result<User, Error> {
         own_or(caller, id, Permission::CustomersRead)?;
         let db = self.database.read().await?;
-        repository::find(&db, id).await?.ok_or_else(not_found)
+        let user = repository::find(&db, id).await?.ok_or_else(not_found)?;
+        check_not_moved(&db, caller, &user).await?;
+        Ok(user)
     }
 
     async fn users_by_ids(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<User>, Error> {
@@ -286,7 +287,14 @@ impl UsersApi for Users {
             return Ok(Vec::new());
         }
         let db = self.database.read().await?;
-        repository::find_many(&db, &visible).await
+        if caller.is_internal() {
+            return erasure::repository::buyers(&db, &visible).await;
+        }
+        let users = repository::find_many(&db, &visible).await?;
+        if let [user] = &users[..] {
+            check_not_moved(&db, caller, user).await?;
+        }
+        Ok(users)
     }
 
     async fn users(&self, _caller: &Caller, filter: UserFilter, page: PageQuery) -> Result<Page<User>, Error> {
@@ -338,7 +346,7 @@ impl UsersApi for Users {
         };
         let (attempt, limit) = (Attempt::email_change(caller.authenticated()?.user_id), self.limit());
         let (moving, checked) = (change.email.is_some().then(|| attempt.clone()), tried.clone());
-        let notice = self.config.sends_email.get().then(|| self.config.shop.get().language(input.language));
+        let language = self.email_language(input.language);
         let updated = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 if let Some(checked) = checked {
@@ -351,24 +359,7 @@ impl UsersApi for Users {
                 }
                 check_may_change(tx, &caller, id).await?;
                 audit_admin_change(tx, &caller, id, UPDATE).await?;
-                if let Some((email, language)) = change.email.as_deref().zip(notice) {
-                    resets::notify_previous_address(tx, &caller, id, email, language).await?;
-                }
-                if let Some(email) = change.email.as_deref().filter(|_| caller.user_id() != Some(id)) {
-                    revocations::revoke_unless_email(tx, id, email).await?;
-                    // Otherwise setting an address would give what that permission guards: the gift card codes.
-                    if !caller.can(Permission::RefundsWrite) {
-                        repository::keep_previous_email(tx, id, email).await?;
-                    }
-                }
-                if let Some(email) = change.email.as_deref() {
-                    identities::unlink_unless_email(tx, id, email, caller.user_id() == Some(id)).await?;
-                }
-                let user = repository::update(tx, id, &change).await?.ok_or_else(not_found)?;
-                if change.email.is_some() && caller.user_id() != Some(id) {
-                    repository::resets::confirm_address(tx, id).await?;
-                }
-                Ok(user)
+                email_changes::update(tx, &caller, id, &change, language).await
             })
         })
         .await;
@@ -383,25 +374,31 @@ impl UsersApi for Users {
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error> {
         own_or(caller, id, Permission::CustomersWrite)?;
         let operation = Operation::new(UsersClient::DELETE_PROFILE, caller, None, &id)?;
-        let caller = caller.clone();
-        idempotency::write(&self.database, operation, move |tx| Box::pin(async move { close(tx, &caller, id).await }))
-            .await
+        let (caller, language) = (caller.clone(), self.config.shop.get().language(None));
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move { close(tx, &caller, id, language).await })
+        })
+        .await
     }
 
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error> {
         let id = caller.user()?.user_id;
+        let language = self.config.shop.get().language(input.language);
+        let input = CloseAccount { language: None, ..input };
         let operation = Operation::new(UsersClient::CLOSE_ACCOUNT, caller, None, &input)?;
         // Look for a stored response first: a closed account has no password to check.
         if let Some(response) = self.stored_responses.to(&operation).await? {
             return response;
         }
-        let Some(password) = input.password else { return self.close_without_password(caller, operation).await };
+        let Some(password) = input.password else {
+            return self.close_without_password(caller, operation, language).await;
+        };
         let tried = self.try_password(caller, "password", password).await?;
         let (limit, checked, caller) = (self.limit(), tried.clone(), caller.clone());
         let closed = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 checked.check(tx, limit).await?;
-                close(tx, &caller, id).await
+                close(tx, &caller, id, language).await
             })
         })
         .await;
@@ -480,6 +477,7 @@ impl UsersApi for Users {
         own_or(caller, id, Permission::CustomersRead)?;
         let db = self.database.read().await?;
         let user = repository::find(&db, id).await?.ok_or_else(not_found)?;
+        check_not_moved(&db, caller, &user).await?;
         let sessions = repository::sessions(&db, id).await?;
         let metadata = crate::metadata::repository::public(&db, id).await?;
         let addresses = crate::address_book::repository::read(&db, id).await?;

@@ -12,10 +12,13 @@ mod changes;
 mod config;
 pub mod connections;
 mod demo_admin;
+mod email_changes;
+mod erasure;
 mod guests;
 mod handlers;
 mod hasher;
 mod imports;
+mod joins;
 pub mod lifecycle;
 pub mod metadata;
 mod model;
@@ -53,8 +56,10 @@ pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;
 use users_client::changes::UserChangesApi;
+use users_client::erasure::UserErasureApi;
 use users_client::guests::GuestLimitApi;
 use users_client::imports::UserImportsApi;
+use users_client::joins::GuestJoinsApi;
 use users_client::metadata::CustomerMetadataApi;
 use users_client::revocations::RevocationsApi;
 use users_client::staff::StaffApi;
@@ -86,6 +91,8 @@ pub fn api(users: Arc<Users>) -> Api {
         .with::<dyn UsersApi>(users.clone())
         .with::<dyn AddressBookApi>(users.clone())
         .with::<dyn GuestLimitApi>(users.clone())
+        .with::<dyn GuestJoinsApi>(users.clone())
+        .with::<dyn UserErasureApi>(users.clone())
         .with::<dyn UserChangesApi>(users.clone())
         .with::<dyn VerificationApi>(users.clone())
         .with::<dyn StaffApi>(users.clone())
@@ -101,7 +108,9 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         backups::ALL,
         changes::ALL,
         connections::repository::ALL,
+        erasure::repository::ALL,
         imports::repository::ALL,
+        joins::repository::ALL,
         openid::repository::ALL,
         repository::ALL,
         repository::guests::ALL,
@@ -143,7 +152,7 @@ impl Users {
     }
 }
 
-/// Runs the hourly cleanup of expired refresh tokens, expired login failures and old guests, until shutdown.
+/// Runs the hourly cleanup of expired refresh tokens and login failures, until shutdown.
 pub fn background(service: Arc<Users>, jobs: Jobs) -> BoxFuture<'static, ()> {
-    Box::pin(async move { jobs.every(HOUR, "prune guests and sessions").run(|| service.prune()).await })
+    Box::pin(async move { jobs.every(HOUR, "prune sessions").run(|| service.prune()).await })
 }

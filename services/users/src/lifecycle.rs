@@ -26,8 +26,7 @@ pub const TABLES: &[Table] = &[
     table(secrets::TABLE, Reverted, Impersonal, Unaffected),
 ];
 
-const ACCOUNT_COLUMNS: &str =
-    "email username password_hash totp_secret recovery_codes metadata private_metadata addresses previous_emails";
+const ACCOUNT_COLUMNS: &str = "email username password_hash totp_secret recovery_codes metadata private_metadata addresses previous_emails former_emails last_contact";
 
 /// Keeps the later changes to access. A restore that cannot must run [`END_STAFF_SESSIONS`].
 pub const ACCESS: Keep = Keep {

@@ -158,7 +158,12 @@ mod tests {
     use super::*;
 
     fn register(email: &str, username: &str, password: &str) -> Register {
-        Register { email: email.to_owned(), username: username.to_owned(), password: Secret::new(password) }
+        Register {
+            email: email.to_owned(),
+            username: username.to_owned(),
+            password: Secret::new(password),
+            language: None,
+        }
     }
 
     fn codes(result: Result<NewAccount, Error>) -> Vec<String> {

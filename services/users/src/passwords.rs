@@ -3,14 +3,15 @@
 use std::net::IpAddr;
 
 use database::Transaction;
-use domain::UserId;
+use domain::{Language, UserId};
 use mail::Mail;
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Role};
 use users_client::{ChangePassword, Secret, User};
 
-use crate::handlers::{close, not_found};
+use crate::erasure::close;
+use crate::handlers::not_found;
 use crate::model::{self, Attempt};
 use crate::openid::repository::has_recent_login;
 use crate::repository::{self, Limit, guests};
@@ -154,7 +155,12 @@ impl Users {
     }
 
     /// Closes the caller's account if it has no password.
-    pub(crate) async fn close_without_password(&self, caller: &Caller, operation: Operation) -> Result<(), Error> {
+    pub(crate) async fn close_without_password(
+        &self,
+        caller: &Caller,
+        operation: Operation,
+        language: Language,
+    ) -> Result<(), Error> {
         let (id, caller) = (caller.user()?.user_id, caller.clone());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -162,7 +168,7 @@ impl Users {
                 if !repository::credentials_of(tx, id).await?.ok_or_else(not_found)?.password_hash.is_empty() {
                     return Err(Error::invalid("password", "missing", "the account's password is required"));
                 }
-                close(tx, &caller, id).await
+                close(tx, &caller, id, language).await
             })
         })
         .await

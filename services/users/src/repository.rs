@@ -7,6 +7,7 @@ use database::{Command, Connection, Row, ToSql, Transaction, WriteSql};
 use domain::UserId;
 use json::Json;
 use service::{Error, OnConstraint, Permissions, Role, email_address};
+use users_client::joins::Ties;
 use users_client::{Session, UpdateProfile, User};
 use uuid::Uuid;
 
@@ -16,7 +17,7 @@ use crate::password_hash::Effort;
 /// Columns of [`User`].
 macro_rules! user_columns {
     () => {
-        "id, email, username, role, email_verified, is_guest, permissions, totp_enabled, previous_emails, created_at, updated_at"
+        "id, email, username, role, email_verified, is_guest, permissions, totp_enabled, previous_emails, own_guests, former_emails, created_at, updated_at"
     };
 }
 pub(crate) use user_columns;
@@ -144,13 +145,15 @@ database::statements! {
     /// Changes a profile; a new email address is not verified.
     UPDATE = concat!("UPDATE users SET email = coalesce($2, email), username = coalesce($3, username),
             email_verified = email_verified AND lower(coalesce($2, email)) = lower(email), updated_at = now(),
-            email_changed_at = CASE WHEN lower($2) <> lower(email) THEN now() ELSE email_changed_at END
+            email_changed_at = CASE WHEN lower($2) <> lower(email) THEN now() ELSE email_changed_at END,
+            former_emails = CASE WHEN lower($2) <> lower(email) AND email_verified AND NOT is_guest
+                THEN former_emails[greatest(cardinality(former_emails) - 18, 1):] || email ELSE former_emails END
         WHERE id = $1 AND deleted_at IS NULL RETURNING ", user_columns!());
-    /// Lists the address that $2 is about to replace. A full list loses its newest entry, so that many changes cannot
+    /// Lists the address that $2 is about to replace, for a user and their guests. A full list loses its newest entry, so that many changes cannot
     /// push the first address out.
     KEEP_PREVIOUS_EMAIL = "UPDATE users SET previous_emails = (coalesce(previous_emails, '[]') - 19)
             || jsonb_build_object('email', email, 'replaced_at', clock_timestamp())
-        WHERE id = $1 AND deleted_at IS NULL AND lower(email) <> lower($2)";
+        WHERE (id = $1 OR account_id = $1) AND deleted_at IS NULL AND lower(email) <> lower($2)";
     /// Replaces a hash, if it still is the one that was checked.
     UPDATE_HASH = "UPDATE users SET password_hash = $3, updated_at = now()
         WHERE id = $1 AND password_hash = $2 AND deleted_at IS NULL";
@@ -161,9 +164,9 @@ database::statements! {
     FORGET_FAILURES = "DELETE FROM login_failures WHERE account = $1";
     /// Closes accounts and anonymises all personal data.
     CLOSE = "UPDATE users SET email = 'deleted-' || id || '@deleted.invalid', username = 'deleted-' || id,
-            password_hash = '', email_verified = false, updated_at = now(), deleted_at = now()
+            password_hash = '', email_verified = false, updated_at = now(), deleted_at = now(),
+            erased_at = CASE WHEN NOT closed_on_request THEN now() END
         WHERE id = ANY($1) AND deleted_at IS NULL";
-    MARK_CLOSURE_AS_REQUESTED = "UPDATE users SET closed_on_request = true WHERE id = ANY($1)";
     /// Deletes a batch of refresh tokens that expired more than a day ago.
     PRUNE_TOKENS = "DELETE FROM refresh_tokens WHERE ctid = ANY(ARRAY(
         SELECT ctid FROM refresh_tokens WHERE expires_at < now() - interval '1 day' LIMIT 10000))";
@@ -203,6 +206,11 @@ pub(crate) fn user(row: &Row) -> Result<User, Error> {
         permissions: Permissions::from_names(&row.get::<_, Vec<String>>("permissions")),
         two_factor_enabled: row.get("totp_enabled"),
         previous_emails: row.get::<_, Option<Json<_>>>("previous_emails").map(|list| list.0).unwrap_or_default(),
+        ties: Ties {
+            own_guests: row.get::<_, Option<_>>("own_guests").unwrap_or_default(),
+            former_emails: row.get::<_, Option<_>>("former_emails").unwrap_or_default(),
+            ..Ties::default()
+        },
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     })
@@ -504,18 +512,15 @@ pub(crate) async fn forget(tx: &Transaction, attempt: &Attempt) -> Result<(), Er
     Ok(())
 }
 
-/// Like [`close`], and records that these users did not merely expire.
-pub(crate) async fn close_on_request(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
-    close(tx, ids).await?;
-    tx.execute(MARK_CLOSURE_AS_REQUESTED, &[&ids]).await?;
-    Ok(())
-}
-
 /// Anonymises accounts and deletes their sessions.
-async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
+pub(crate) async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
     crate::staff::repository::erase(tx, ids).await?;
     tx.execute(CLOSE, &[&ids]).await?;
     // A statement of its own: it sees a session that began while the first one waited for the row.
+    delete_sessions(tx, ids).await
+}
+
+pub(crate) async fn delete_sessions(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
     tx.execute(DELETE_SESSIONS, &[&ids]).await?;
     Ok(())
 }

@@ -11,11 +11,11 @@ use domain::{Language, UserId};
 use mail::{Due, Mail, Recipient, Recipients};
 use serde_json::{Value, json};
 use service::{Caller, Error, TokenKeys, async_methods};
-use users_client::Secret;
+use users_client::{Secret, User};
 use uuid::Uuid;
 
 use crate::model::Attempt;
-use crate::repository::{self, Credentials, Limit, guests, resets};
+use crate::repository::{self, Credentials, Limit, resets};
 use crate::sessions::token_hash;
 use crate::staff::invitations;
 use crate::totp::Code;
@@ -114,14 +114,13 @@ pub(crate) fn changed(id: UserId, language: Language) -> Mail {
 pub(crate) async fn notify_previous_address(
     tx: &Transaction,
     caller: &Caller,
-    id: UserId,
+    user: &User,
     new: &str,
     language: Language,
 ) -> Result<(), Error> {
-    guests::lock(tx, id).await?;
-    let Some(user) = repository::find(tx, id).await? else { return Ok(()) };
+    let id = user.id;
     let (old, new, is_own) = (user.email.to_ascii_lowercase(), new.to_ascii_lowercase(), caller.user_id() == Some(id));
-    if user.is_guest && is_own || old == new {
+    if user.is_guest && is_own || old.is_empty() {
         return Ok(());
     }
     // Switching back and forth must not flood a stranger's mailbox. Staff move all of a customer's guests at once.
@@ -137,6 +136,11 @@ pub(crate) async fn notify_previous_address(
 }
 
 impl Users {
+    /// Returns the language of an email; `None` if the shop sends no email.
+    pub(crate) fn email_language(&self, wanted: Option<Language>) -> Option<Language> {
+        self.config.sends_email.get().then(|| self.config.shop.get().language(wanted))
+    }
+
     /// Counts the second factor of a password reset, if the link is valid.
     pub(crate) async fn count_reset_code(&self, link: &Link, code: Option<Secret>) -> Result<Code, Error> {
         let account = {
@@ -187,7 +191,6 @@ impl Recipients for Users {
 #[cfg(test)]
 mod tests {
     use service::Role;
-    use users_client::User;
 
     use super::*;
 
@@ -205,6 +208,7 @@ mod tests {
                 permissions: service::Permissions::NONE,
                 two_factor_enabled: false,
                 previous_emails: Vec::new(),
+                ties: users_client::joins::Ties::default(),
                 is_guest: false,
                 created_at: now,
                 updated_at: now,

@@ -12,7 +12,7 @@ use users_client::{LoginAnswer, Registered, Secret, User};
 use crate::Users;
 use crate::handlers::not_found;
 use crate::model::Attempt;
-use crate::repository::{self, Limit, NewToken, guests, revocations};
+use crate::repository::{self, Limit, NewToken, revocations};
 use crate::resets;
 
 /// Number of rotations within the grace period for which token reuse is not treated as theft.
@@ -107,7 +107,7 @@ fn claims(user: &User, signed_at: DateTime<Utc>) -> Claims {
         scopes: user.permissions,
         api_key: false,
         guest: user.is_guest,
-        own_guests: Vec::new(),
+        own_guests: user.ties.own_guests.clone(),
     }
 }
 
@@ -177,11 +177,8 @@ impl Users {
         }
     }
 
-    /// Deletes expired refresh tokens, login failures and invitations, and anonymises old guests.
+    /// Deletes expired refresh tokens, login failures and invitations.
     pub(crate) async fn prune(&self) -> Result<(), Error> {
-        let kept = self.config.guests_kept;
-        let close_some = || self.database.write(move |tx| Box::pin(async move { guests::close_some(tx, kept).await }));
-        while close_some().await? > 0 {}
         let db = self.database.write_autocommit().await?;
         crate::staff::repository::prune(&db).await?;
         repository::prune(&db, self.config.login_window.max(resets::WINDOW)).await

@@ -7,8 +7,8 @@ pub(crate) mod invitations;
 mod model;
 pub(crate) mod repository;
 
-use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
+use database::{Connection, Transaction};
 pub(crate) use handlers::revoke_invitations_by;
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -26,10 +26,10 @@ pub(crate) async fn audit(
 
 /// 403 if the caller's token was revoked. Processes learn of that only after a moment, in which a removed member must
 /// not restore their own role.
-pub(crate) async fn check_token_current(tx: &Transaction, caller: &Caller) -> Result<(), Error> {
+pub(crate) async fn check_token_current(db: &Connection, caller: &Caller) -> Result<(), Error> {
     let claims = caller.user()?;
     let version = claims.ver.unwrap_or(claims.iat.saturating_mul(1_000_000));
-    if repository::is_revoked(tx, claims.user_id, version).await? {
+    if repository::is_revoked(db, claims.user_id, version).await? {
         return Err(Error::forbidden("your account has changed; log in again"));
     }
     Ok(())

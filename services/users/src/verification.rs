@@ -1,9 +1,13 @@
 //! The implementation of [`VerificationApi`].
 //!
-//! A link works only for the logged-in user who requested it. Otherwise a stranger could register with an address, and
+//! A link works only for the logged-in user whom it was sent for. Otherwise a stranger could register with an address, and
 //! get its orders as soon as its owner opens the email.
 
+use std::net::IpAddr;
+
 use chrono::{TimeDelta, Utc};
+use database::Transaction;
+use domain::Language;
 use mail::{Due, Mail};
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
@@ -15,7 +19,7 @@ use uuid::Uuid;
 use crate::Users;
 use crate::handlers::not_found;
 use crate::model::Attempt;
-use crate::repository;
+use crate::repository::{self, Blocked};
 use crate::resets::{EMAILS, REQUESTS};
 
 pub(crate) const TEMPLATE: &str = "email_verification";
@@ -33,14 +37,12 @@ impl VerificationApi for Users {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let user = repository::find(tx, id).await?.ok_or_else(not_found)?;
-                let to_address = Attempt::new(&format!("verifications of {}", user.email.to_ascii_lowercase()), None);
-                for (attempt, limit) in [(Attempt::new("verifications", network), REQUESTS), (to_address, EMAILS)] {
-                    if let Some(after) = repository::fail(tx, &attempt, limit).await? {
-                        return Err(Error::too_many_requests("too many verification emails; try again later", after));
+                match send(tx, "verifications", &user, network, language).await? {
+                    Some(after) => {
+                        Err(Error::too_many_requests("too many verification emails; try again later", after))
                     }
+                    None => Ok(()),
                 }
-                let email = Mail::to_address(TEMPLATE, Uuid::now_v7(), &user.email, language, json!({ "user_id": id }));
-                Ok(mail::record(tx, &[email]).await?)
             })
         })
         .await
@@ -66,6 +68,39 @@ impl VerificationApi for Users {
         })
         .await
     }
+}
+
+/// Emails a link to an account's new address, unless `language` is `None`. These emails have limits of their own, so a
+/// user who gets none can still request one.
+pub(crate) async fn offer(
+    tx: &Transaction,
+    user: &User,
+    network: Option<IpAddr>,
+    language: Option<Language>,
+) -> Result<(), Error> {
+    match language.filter(|_| !user.email_verified) {
+        Some(language) => send(tx, "new addresses", user, network, language).await.map(drop),
+        None => Ok(()),
+    }
+}
+
+/// Queues a verification email, unless the network or the address has reached the limit of this `kind`.
+async fn send(
+    tx: &Transaction,
+    kind: &str,
+    user: &User,
+    network: Option<IpAddr>,
+    language: Language,
+) -> Result<Blocked, Error> {
+    let to_address = Attempt::new(&format!("{kind} of {}", user.email.to_ascii_lowercase()), None);
+    for (attempt, limit) in [(Attempt::new(kind, network), REQUESTS), (to_address, EMAILS)] {
+        if let Some(after) = repository::fail(tx, &attempt, limit).await? {
+            return Ok(Some(after));
+        }
+    }
+    let email = Mail::to_address(TEMPLATE, Uuid::now_v7(), &user.email, language, json!({ "user_id": user.id }));
+    mail::record(tx, &[email]).await?;
+    Ok(None)
 }
 
 /// Returns the data of a verification email. The link is signed for the address that it goes to, and never stored.

@@ -107,6 +107,7 @@ impl Shop {
             permissions: service::Permissions::NONE,
             two_factor_enabled: false,
             previous_emails: Vec::new(),
+            ties: users_client::joins::Ties::default(),
             is_guest: false,
             created_at: time(),
             updated_at: time(),

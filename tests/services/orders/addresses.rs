@@ -61,7 +61,7 @@ async fn tables_containing(shop: &Shop, text: &str) -> Vec<&'static str> {
 
 #[tokio::test]
 async fn a_replaced_address_is_not_stored_and_the_new_one_is_erased_on_schedule() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
     assert_eq!(tables_containing(&shop, "Square 12").await, ["orders", "saga_states"]);
@@ -87,7 +87,7 @@ async fn a_replaced_address_is_not_stored_and_the_new_one_is_erased_on_schedule(
 
 #[tokio::test]
 async fn a_billing_address_is_stored_corrected_and_erased() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let mut it = Checkout::new();
     let of = |company: &str| Some(Address { company: Some(company.to_owned()), ..it.0.shipping_address.clone() });

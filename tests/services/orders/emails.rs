@@ -122,15 +122,8 @@ pub async fn reminders(shop: &Shop, keys: service::TokenKeys, url: &str) -> Arc<
     let (users, products) = (crate::orders::returns::users().await, Arc::new(ProductsClient::http(url).unwrap()));
     let erasures = Arc::new(payments_client::PaymentsClient::http(url).unwrap());
     let cart = Arc::new(cart_client::CartClient::http(url).unwrap());
-    let customers = orders::customers::Customers::new(
-        shop.orders.clone(),
-        keys,
-        users.clone(),
-        users,
-        erasures,
-        products.clone(),
-        cart,
-    );
+    let customers =
+        orders::customers::Customers::new(shop.orders.clone(), keys, users, erasures, products.clone(), cart);
     Reminders::new(customers, products)
 }
 

@@ -105,8 +105,12 @@ struct World {
 
 impl World {
     async fn open() -> World {
-        let config =
-            OrdersConfig { issues_invoices: true, addresses_kept_days: 0, kept_days: Some(400), ..default_config() };
+        let config = OrdersConfig {
+            issues_invoices: true,
+            addresses_kept_days: Some(0),
+            kept_days: Some(400),
+            ..default_config()
+        };
         let shop = Shop::closed(config).await;
         // It is noon in this zone, so no real day ends during the test.
         let time_zone = format!("Etc/GMT{:+}", Utc::now().hour().cast_signed() - 12).parse().unwrap();

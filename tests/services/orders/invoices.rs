@@ -62,6 +62,7 @@ impl Fixture {
                 permissions: service::Permissions::NONE,
                 two_factor_enabled: false,
                 previous_emails: Vec::new(),
+                ties: users_client::joins::Ties::default(),
                 is_guest: false,
                 created_at: Utc::now(),
                 updated_at: Utc::now(),
@@ -400,7 +401,7 @@ async fn the_settings_decide_which_orders_are_invoiced() {
 
 #[tokio::test]
 async fn an_invoice_never_changes_and_outlives_its_address_order_and_account() {
-    let config = OrdersConfig { addresses_kept_days: 0, kept_days: Some(400), ..default_config() };
+    let config = OrdersConfig { addresses_kept_days: Some(0), kept_days: Some(400), ..default_config() };
     let f = Fixture::starting(config).await;
     f.set(InvoiceTiming::Confirmation);
     let (orders, it) = (&f.shop.orders, f.shop.order_in(OrderStatus::Delivered).await);

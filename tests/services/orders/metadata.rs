@@ -53,7 +53,7 @@ async fn an_order_gets_its_carts_metadata_whether_the_response_or_the_event_come
 
 #[tokio::test]
 async fn staff_change_metadata_and_the_public_lists_are_erased_with_the_address() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = with_metadata(&shop);
     for event in [it.initiated(), it.reserved(), it.processed()] {

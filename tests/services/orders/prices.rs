@@ -332,7 +332,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
 
 #[tokio::test]
 async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.load_settings(shop_settings::Shop::default());
     shop.consume(&shop.orders);
     let [shipped, confirmed, unpaid] = [(); 3].map(|()| discounted(&shop, "10", "4.90"));

@@ -8,7 +8,7 @@ use crate::orders::support::{Checkout, Shop, default_config};
 
 #[tokio::test]
 async fn finished_orders_lose_only_their_addresses() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let over = [OrderStatus::Shipped, OrderStatus::Delivered, OrderStatus::Compensated, OrderStatus::Cancelled];
     let mut forgetful = Vec::new();
@@ -52,7 +52,7 @@ async fn recent_orders_keep_their_addresses() {
 
 #[tokio::test]
 async fn the_checkout_event_alone_stores_note_and_consent_and_the_note_is_erased_with_the_address() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let (mut it, consent) = (Checkout::new(), Some("2026-03-31T10:00:00Z".parse().unwrap()));
     it.0.customer_note = Some("Ring twice".to_owned());

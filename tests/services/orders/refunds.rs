@@ -245,7 +245,7 @@ async fn a_cancellation_does_not_release_units_that_were_refunded_without_restoc
 
 #[tokio::test]
 async fn the_address_of_an_order_with_nothing_to_ship_is_erased() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = plain(&shop);
     confirm(&shop, &it).await;

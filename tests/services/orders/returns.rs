@@ -45,6 +45,7 @@ pub async fn users() -> Arc<users_client::UsersClient> {
         permissions: service::Permissions::NONE,
         two_factor_enabled: false,
         previous_emails: Vec::new(),
+        ties: users_client::joins::Ties::default(),
         is_guest: true,
         created_at: Utc::now(),
         updated_at: Utc::now(),

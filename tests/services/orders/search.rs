@@ -121,7 +121,7 @@ async fn an_order_is_found_by_phone_company_postal_code_product_or_sku() {
 
 #[tokio::test]
 async fn search_follows_a_corrected_address_and_forgets_an_erased_one() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let shipping_address = Address { full_name: "Ines Probst".to_owned(), ..it.0.shipping_address.clone() };

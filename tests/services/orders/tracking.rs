@@ -103,7 +103,7 @@ async fn a_shipment_response_stored_by_the_previous_release_is_replayed() {
 
 #[tokio::test]
 async fn tracking_is_erased_with_the_address() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: Some(0), ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::Confirmed).await;
     ship(&shop, &shop.admin, &it, "1").await.unwrap();

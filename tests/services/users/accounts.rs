@@ -153,6 +153,10 @@ async fn a_closed_account_keeps_nothing_personal_and_frees_its_names() {
     assert_eq!(code(world.login("ada", PASSWORD).await), is(401, "invalid_credentials"));
     let refresh = users_client::Refresh { refresh_token: session.refresh_token };
     assert_eq!(code(world.users.refresh(&anonymous(), refresh).await), is(401, "invalid_refresh_token"));
+    let last =
+        world.users.users_by_ids(&service::Caller::at_the_shell("test"), &[ada.user.id]).await.unwrap().remove(0);
+    assert!(last.is_closed() && last.email == ada.user.email, "services can finish her orders");
+    world.finish_erasures().await;
     let owner = world.db.owner().await;
     let row = owner.query_one("SELECT users::text AS row, deleted_at FROM users.users", &[]).await.unwrap();
     // Whole words only: the hexadecimal id can contain these letters.

@@ -30,7 +30,8 @@ async fn every_spelling_of_an_address_names_the_same_account() {
     }
     let forgotten = ForgottenPassword { email: pasted.to_owned(), language: Language::English };
     users.request_password_reset(&nobody, forgotten).await.unwrap();
-    let queued = world.db.owner().await.query("SELECT FROM users.mails", &[]).await.unwrap();
+    let queued =
+        world.db.owner().await.query("SELECT FROM users.mails WHERE template = 'password_reset'", &[]).await.unwrap();
     assert_eq!(queued.len(), 1);
     users.renew_password(pasted).await.unwrap();
 

@@ -101,7 +101,7 @@ async fn the_last_admin_cannot_be_removed() {
     let world = World::new().await;
     let (admin, ada) = (world.admin().await, world.register("ada").await);
     let own = admin.user_id().unwrap();
-    let close = CloseAccount { password: Some(Secret::new("admin-password")) };
+    let close = CloseAccount { password: Some(Secret::new("admin-password")), language: None };
     assert_eq!(code(world.users.set_role(&admin, own, USER).await), is(409, "last_admin"));
     assert_eq!(code(world.users.delete_profile(&admin, own).await), is(409, "last_admin"));
     assert_eq!(code(world.users.close_account(&admin, close).await), is(409, "last_admin"));
@@ -132,7 +132,7 @@ async fn closing_an_account_requires_its_password_and_is_idempotent() {
     let world = World::new().await;
     let ada = world.register("ada").await;
     let caller = world.caller(&ada.token);
-    let with = |password: &str| CloseAccount { password: Some(Secret::new(password)) };
+    let with = |password: &str| CloseAccount { password: Some(Secret::new(password)), language: None };
     assert_eq!(code(world.users.close_account(&anonymous(), with(PASSWORD)).await), is(401, "unauthenticated"));
     let wrong = world.users.close_account(&caller, with("wrong horse")).await.unwrap_err();
     assert_eq!((wrong.fields[0].field.as_str(), wrong.fields[0].code.as_ref()), ("password", "wrong"));
@@ -149,7 +149,10 @@ async fn password_guesses_with_a_stolen_token_are_rate_limited() {
     let world = World::new().await;
     let thief = world.caller(&world.register("ada").await.token);
     let guess = async |caller: &Caller| {
-        world.users.close_account(caller, CloseAccount { password: Some(Secret::new("wrong horse")) }).await
+        world
+            .users
+            .close_account(caller, CloseAccount { password: Some(Secret::new("wrong horse")), language: None })
+            .await
     };
     for number in 0..10 {
         // With and without idempotency keys, as different clients send them.

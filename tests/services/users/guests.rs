@@ -1,15 +1,14 @@
 //! Tests of guests and their permissions.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use domain::UserId;
 use futures_util::future::{join, join_all};
-use service::jobs::Jobs;
 use service::{Caller, Quota, Role};
-use testkit::eventually;
-use tokio_util::sync::CancellationToken;
 use users::UsersConfig;
 use users_client::changes::UserChangesApi;
+use users_client::erasure::{IdleGuestQuery, UserErasureApi, UserIds};
 use users_client::guests::{GuestLimitApi, RecordBuyers};
 use users_client::{CloseAccount, KeepAccount, Refresh, Secret, SetRole, UsersApi};
 
@@ -18,7 +17,7 @@ use crate::users::support::{
 };
 
 fn keep(username: &str) -> KeepAccount {
-    KeepAccount { username: Some(username.into()), password: Secret::new(PASSWORD) }
+    KeepAccount { username: Some(username.into()), password: Secret::new(PASSWORD), language: None }
 }
 
 fn visitor(world: &World, address: &str) -> Caller {
@@ -69,7 +68,7 @@ async fn guests_cannot_use_operations_that_need_a_password_or_a_unique_email_add
     assert_eq!(code(users::promote(&database, "ada@example.com").await), is(404, "user_not_found"));
     assert_eq!(code(world.users.renew_password("ada@example.com").await), is(404, "user_not_found"));
 
-    let without = || CloseAccount { password: None };
+    let without = || CloseAccount { password: None, language: None };
     let bob = world.register("bob").await;
     let refused = world.users.close_account(&world.caller(&bob.token), without()).await;
     assert_eq!(code(refused), is(422, "validation_failed"), "an account needs its password");
@@ -171,16 +170,15 @@ async fn expired_guests_without_a_session_are_removed() {
     owner.execute(of_long_ago, &[]).await.unwrap();
     owner.execute(without_sessions, &[&still_here.user.id]).await.unwrap();
 
-    let shutdown = CancellationToken::new();
-    let background = tokio::spawn(users::background(world.users.clone(), Jobs::new("users", shutdown.clone())));
     let admin = world.admin().await;
+    let idle = world.users.idle_guests(&admin, IdleGuestQuery { after: None, days: 180 }).await.unwrap();
+    let idle = BTreeSet::from_iter(idle.items.iter().map(|guest| (guest.id, guest.is_imported)));
+    assert_eq!(idle, BTreeSet::from([(gone.user.id, false), (imported, true)]));
+    let as_release_0_6 = "UPDATE users.users SET deleted_at = now() WHERE id = $1";
+    owner.execute(as_release_0_6, &[&gone.user.id]).await.expect_err("only the orders service lets a guest expire");
+    let user_ids = vec![gone.user.id, still_here.user.id, ada.user.id];
+    assert_eq!(world.users.expire_guests(&admin, UserIds { user_ids }).await.unwrap().user_ids, [gone.user.id]);
     let exists = async |id: UserId| world.users.profile(&admin, id).await.is_ok();
-    eventually(Duration::from_secs(10), || async {
-        if exists(gone.user.id).await { Err("the guest still exists".to_owned()) } else { Ok(()) }
-    })
-    .await;
-    shutdown.cancel();
-    background.await.unwrap();
     for id in [still_here.user.id, new.user.id, ada.user.id, imported] {
         assert!(exists(id).await);
     }

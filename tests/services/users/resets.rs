@@ -23,9 +23,10 @@ impl World {
         self.users.request_password_reset(caller, input).await
     }
 
-    /// Returns the pending emails, newest first.
+    /// Returns the pending emails, newest first, without verification links.
     pub async fn emails(&self) -> Vec<Due> {
-        let sql = "SELECT id, user_id, template, language, data FROM users.mails ORDER BY recorded_at DESC";
+        let sql = "SELECT id, user_id, template, language, data FROM users.mails
+            WHERE template <> 'email_verification' ORDER BY recorded_at DESC";
         let rows = self.db.owner().await.query(sql, &[]).await.unwrap();
         let emails = rows.iter().map(|row| Due {
             id: row.get("id"),
@@ -157,6 +158,14 @@ async fn a_new_email_address_is_announced_to_the_previous_one_and_a_given_passwo
         addressees.push(world.users.addressee(&email).await.unwrap().unwrap().email);
     }
     assert_eq!(addressees, ["myra@example.com", "countess@example.com", "ADA@example.com"]);
+    let links =
+        "SELECT array_agg(data ->> 'to' ORDER BY recorded_at) FROM users.mails WHERE template = 'email_verification'";
+    let links: Vec<String> = world.db.owner().await.query_one(links, &[]).await.unwrap().get(0);
+    assert_eq!(
+        links,
+        ["ada@example.com", "countess@example.com", "lovelace@example.com"],
+        "each new address of an account"
+    );
 }
 
 #[tokio::test]

@@ -140,7 +140,7 @@ async fn the_http_client_behaves_like_the_service() {
     let reset = ResetPassword { token, new_password, language: domain::Language::English, totp_code: None };
     assert_eq!(code(client.reset_password(&anonymous(), reset).await), is(422, "invalid_reset_token"));
     let guest = client.continue_as_guest(&anonymous(), guest("ada")).await.unwrap();
-    let keep = KeepAccount { username: Some("guest".into()), password: Secret::new(PASSWORD) };
+    let keep = KeepAccount { username: Some("guest".into()), password: Secret::new(PASSWORD), language: None };
     let taken = client.keep_account(&world.caller(&guest.token), keep).await;
     assert_eq!(code(taken), is(409, "email_already_exists"));
     let admin = world.admin().await;
@@ -148,7 +148,10 @@ async fn the_http_client_behaves_like_the_service() {
     assert_eq!(client.users(&admin, found, PageQuery::first(1)).await.unwrap().items[0].id, guest.user.id);
     let promoted = client.set_role(&admin, ada.user.id, SetRole { role: Role::Admin }).await.unwrap();
     assert_eq!(promoted.role, Role::Admin);
-    client.close_account(&caller, CloseAccount { password: Some(Secret::new("a new password")) }).await.unwrap();
+    client
+        .close_account(&caller, CloseAccount { password: Some(Secret::new("a new password")), language: None })
+        .await
+        .unwrap();
     assert_eq!(code(client.delete_profile(&caller, ada.user.id).await), is(404, "user_not_found"));
     assert_eq!(code(client.profile(&caller, ada.user.id).await), is(404, "user_not_found"));
 

@@ -198,6 +198,7 @@ async fn promoting_or_closing_an_account_ends_its_membership_and_invitation() {
     for id in [bob, eve] {
         world.users.delete_profile(&admin, id).await.unwrap();
     }
+    world.finish_erasures().await;
     assert!(!world.stores("eve@example.com").await);
     let members = world.users.staff_members(&admin).await.unwrap();
     assert_eq!(members.iter().map(|member| member.username.as_str()).collect::<Vec<_>>(), ["admin"]);

@@ -7,6 +7,7 @@ use domain::CorrelationId;
 use service::{Caller, Error, IdempotencyKey, TokenKeys};
 use testkit::TestDatabase;
 use users::{Users, UsersConfig};
+use users_client::erasure::{ErasureQuery, UserErasureApi, UserIds};
 use users_client::revocations::{RevocationsApi, RevocationsQuery};
 use users_client::{ChangePassword, Guest, Login, LoginAnswer, Register, Registered, Secret, UsersApi};
 
@@ -43,6 +44,14 @@ impl World {
 
     pub async fn register(&self, name: &str) -> Registered {
         self.users.register(&anonymous(), registration(name)).await.unwrap()
+    }
+
+    /// Finishes all erasures, as the orders service does.
+    pub async fn finish_erasures(&self) {
+        let orders = Caller::at_the_shell("test");
+        let requests = self.users.erasure_requests(&orders, ErasureQuery::default()).await.unwrap();
+        let user_ids = requests.iter().map(|request| request.user_id).collect();
+        self.users.finish_erasures(&orders, UserIds { user_ids }).await.unwrap();
     }
 
     pub async fn guest(&self, name: &str) -> Registered {
@@ -87,7 +96,12 @@ pub fn keyed(caller: &Caller, key: &str) -> Caller {
 }
 
 pub fn registration(name: &str) -> Register {
-    Register { email: format!("{name}@example.com"), username: name.to_owned(), password: Secret::new(PASSWORD) }
+    Register {
+        email: format!("{name}@example.com"),
+        username: name.to_owned(),
+        password: Secret::new(PASSWORD),
+        language: None,
+    }
 }
 
 pub fn guest(name: &str) -> Guest {

@@ -132,7 +132,7 @@ async fn a_password_reset_needs_the_code_and_a_password_change_does_not() {
     let ada = world.ada_with_totp().await;
     let forgotten = ForgottenPassword { email: "ada@example.com".into(), language: Language::English };
     world.users.request_password_reset(&anonymous(), forgotten).await.unwrap();
-    let sql = "SELECT id, user_id, template, data FROM users.mails";
+    let sql = "SELECT id, user_id, template, data FROM users.mails WHERE template = 'password_reset'";
     let row = world.db.owner().await.query_one(sql, &[]).await.unwrap();
     let email = Due {
         id: row.get(0),

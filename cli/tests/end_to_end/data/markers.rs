@@ -31,8 +31,8 @@ const STAYING: [(&str, &str); 6] = [
     ("The reason for a stock", "Stock.reason"),
     ("The note of a gift card", "CreateGiftCard.note"),
 ];
-/// Moves every time, and the time in every UUIDv7, back by years.
-const YEARS_PASS: &str = "SET session_replication_role = replica;
+/// Moves every time back by two years, and that in every UUIDv7 by more.
+pub const YEARS_PASS: &str = "SET session_replication_role = replica;
     DO $$ DECLARE change text; BEGIN
         FOR change IN SELECT format('UPDATE %s SET %s', c.oid::regclass, string_agg(format(CASE atttypid
                 WHEN 'uuid'::regtype THEN $s$%1$I = regexp_replace(%1$I::text, '^...(?=.{11}7)', '017')::uuid$s$
@@ -167,7 +167,7 @@ async fn an_erased_customer_stays_only_where_the_manual_says() {
     oracle::holds(&shop, 0, SOON).await;
     shop.end("all", Signal::SIGTERM);
     for database in [&owner, &connect(shop.analytics_url()).await] {
-        database.batch_execute(YEARS_PASS).await.unwrap();
+        database.batch_execute(&[YEARS_PASS; 2].join(";")).await.unwrap();
     }
     shop.start("all");
     shop.ready().await;

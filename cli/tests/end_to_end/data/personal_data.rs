@@ -1,4 +1,4 @@
-//! Personal data: stored exactly where `docs/operators/personal-data.md` says, and gone once the account is closed.
+//! Personal data: stored exactly where `docs/operators/personal-data.md` says, and gone once the customer is erased.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -127,8 +127,10 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     call(&shop, reqwest::Method::DELETE, &format!("/profile/{id}"), token).await;
     oracle::holds(&shop, 0, SOON).await;
     // The email address remains for a day in the stored response to the registration's Idempotency-Key.
-    // A withdrawal is kept like an order's address.
-    let kept = ["orders.withdrawals", "users.idempotency_records"].map(str::to_owned);
+    // The erasure waits for the open return and withdrawal.
+    let kept =
+        ["cart.customer_tags", "orders.customers", "orders.withdrawals", "users.idempotency_records", "users.users"]
+            .map(str::to_owned);
     assert_eq!(everywhere(&shop, EMAIL).await, BTreeSet::from(kept));
     assert_eq!(everywhere(&shop, SAVED_STREET).await, BTreeSet::from(["users.idempotency_records".to_owned()]));
     let owner = shop.database.owner().await;
@@ -180,6 +182,10 @@ async fn erase_with_commands(shop: &Shop, user: &str) {
         assert!(printed.contains(expected), "{expected}: {printed}");
     }
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM cart.redemptions WHERE email_hash <> ''").await, 0);
+    let (admin, open) =
+        (shop.client().signed_in(Role::Admin), owner.query_one("SELECT id FROM orders.returns", &[]).await);
+    admin.mutate("CloseReturn", "", json!({"id": open.expect("a return").get::<_, Uuid>(0)})).await;
+    admin.mutate("EraseCustomer", "", json!({"id": user})).await;
     let audited =
         "SELECT count(DISTINCT action) FROM (TABLE orders.operator_acts UNION ALL TABLE cart.operator_acts) acts
         WHERE action LIKE '%.erase%' AND actor LIKE 'shell:%'";

@@ -27,7 +27,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "UPDATE payments.gift_cards SET balance = balance - 0.01",
     ),
     (
-        "a customer's totals are those of the orders with their email address",
+        "a customer's totals are those of their users' orders",
         r#"UPDATE orders.customers SET spent = '{"EUR": 1}'"#,
     ),
     (
@@ -35,7 +35,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "INSERT INTO cart.customer_tags VALUES (gen_random_uuid(), '{erased@example.com}', '{vip}')",
     ),
     (
-        "each open user who has ordered belongs to the customer of their address, and no closed user to any",
+        "a buyer belongs to the customer of their account's address, or else of their own, until they are erased",
         "DELETE FROM orders.customer_users",
     ),
     (

@@ -8,9 +8,11 @@ mod draft_webhooks;
 mod drafts;
 mod fields;
 mod imported;
+mod one_customer;
 mod orders;
 mod product_rules;
 mod reminders;
+mod retention;
 mod stock;
 mod storefront;
 mod translations;
@@ -41,6 +43,10 @@ enum Processes {
 
 impl Desk {
     async fn open(processes: Processes) -> Desk {
+        Desk::with(processes, &[]).await
+    }
+
+    async fn with(processes: Processes, more: &[(&str, &str)]) -> Desk {
         let mail = MailServer::start().await;
         let settings = [
             ("SMTP_URL", mail.url()),
@@ -48,6 +54,7 @@ impl Desk {
             ("SHOP_URL", "https://shop.test"),
             ("WEBHOOKS_ALLOW_PRIVATE", "true"),
         ];
+        let settings = [&settings, more].concat();
         let shop = match processes {
             Processes::One => Shop::with_settings(&settings, None).await,
             Processes::Separate => Shop::in_processes_with(Transport::Postgres, &settings).await,
@@ -89,16 +96,31 @@ impl Desk {
         found["edges"].as_array().expect("edges").iter().map(|edge| edge["node"][field].clone()).collect()
     }
 
+    /// Waits for an email to this address with this text in its subject, and returns its text.
+    async fn email_to(&mut self, address: &str, subject: &str) -> String {
+        loop {
+            let email = self.mail.next_email().await;
+            if email.to == [address] && email.subject.contains(subject) {
+                return email.text;
+            }
+        }
+    }
+
     /// Waits for an email with this text in its subject, and returns the token of its link.
     async fn token_in(&mut self, subject: &str) -> String {
         loop {
             let email = self.mail.next_email().await;
             if email.subject.contains(subject) {
-                let (_, link) = email.text.split_once("#token=").expect("a link");
-                return link.split_whitespace().next().expect("a token").to_owned();
+                return token_of(&email.text);
             }
         }
     }
+}
+
+/// Returns the token of the first link in an email's text.
+fn token_of(text: &str) -> String {
+    let (_, link) = text.split_once("#token=").expect("a link");
+    link.split_whitespace().next().expect("a token").to_owned()
 }
 
 async fn get(client: &Client, field: &str) -> Value {

@@ -387,11 +387,11 @@ const RULES: &[(&str, &str)] = &[
          UNION ALL SELECT id || ' has a wrong one' FROM (TABLE issued EXCEPT ALL TABLE due) extra",
     ),
     (
-        "a customer's totals are those of the orders with their email address",
+        "a customer's totals are those of their users' orders",
         "WITH sums AS (
-             SELECT lower(coalesce(u.email, c.email)) AS email, o.currency, count(*) AS orders,
+             SELECT lower(c.email) AS email, o.currency, count(*) AS orders,
                     sum(o.total - coalesce(o.balance_due, 0) - p.refunded) AS net
-             FROM orders.orders o LEFT JOIN users.users u ON u.id = o.user_id
+             FROM orders.orders o
              LEFT JOIN orders.customer_users l ON l.user_id = o.user_id LEFT JOIN orders.customers c ON c.id = l.customer_id
              CROSS JOIN LATERAL (
                  SELECT coalesce(sum(amount), 0) AS refunded FROM orders.order_refunds WHERE order_id = o.id AND status <> 'failed') p
@@ -406,11 +406,13 @@ const RULES: &[(&str, &str)] = &[
          WHERE (c.order_count, c.spent) <> (coalesce(due.orders, 0), coalesce(due.spent, '{}'))",
     ),
     (
-        "each open user who has ordered belongs to the customer of their address, and no closed user to any",
+        "a buyer belongs to the customer of their account's address, or else of their own, until they are erased",
         "SELECT u.id::text FROM users.users u
          LEFT JOIN orders.customer_users l ON l.user_id = u.id LEFT JOIN orders.customers c ON c.id = l.customer_id
          WHERE u.id IN (SELECT user_id FROM orders.orders)
-           AND lower(c.email) IS DISTINCT FROM CASE WHEN u.deleted_at IS NULL THEN lower(u.email) END",
+           AND lower(c.email) IS DISTINCT FROM (
+               SELECT lower(CASE WHEN deleted_at IS NULL THEN coalesce(nullif(email, ''), id::text) ELSE last_contact ->> 'email' END)
+               FROM users.users WHERE id = coalesce(u.account_id, u.id))",
     ),
     (
         "cart has the tags of exactly the tagged customers, under their address and account",

@@ -173,6 +173,15 @@ fn users() -> Vec<Rule> {
         post("users", "/register", PUBLIC).body(new).responds(201),
         post("users", "/guests", PUBLIC).body(json!({"email": "$unique@example.com"})).responds(201),
         post("users", "/guests/buyers", ADMIN).body(json!({"user_ids": ["$user"]})).responds(204),
+        post("users", "/guests/join", SIGNED_IN).body(json!({"refresh_token": "$uuid"})),
+        post("users", "/guests/{id}/detach", staff(CustomersWrite))
+            .at("/guests/$user/detach")
+            .body(json!({"email": "$unique@example.com"}))
+            .responds(409),
+        get("users", "/guests/idle", ADMIN).at("/guests/idle?days=180"),
+        post("users", "/guests/expire", ADMIN).body(json!({"user_ids": ["$user"]})),
+        get("users", "/erasures", ADMIN),
+        post("users", "/erasures/finish", ADMIN).body(json!({"user_ids": ["$user"]})).responds(204),
         post("users", "/imported-people", ADMIN).body(json!({"dry_run": true, "people": [{"email": "a@example.com"}]})),
         post("users", "/imported-passwords", ADMIN)
             .body(json!({"batch": {"import_id": "$user", "source": "woocommerce", "dry_run": true}, "records": []})),
@@ -830,6 +839,7 @@ put("payments", "/order-payments/{order_id}/delivery", ADMIN).at("/order-payment
                 "address": {"full_name": "Ada", "line1": "Weg 1", "city": "Berlin", "postal_code": "10115", "country_code": "DE"},
                 "parcels": [{"carrier": "DHL", "number": "1"}],
             })).responds(204),
+        put("payments", "/unshipped-orders", ADMIN).body(json!({"order_ids": ["$order"]})).responds(204),
         get("payments", "/refunds-due", staff(RefundsRead)),
         get("payments", "/disputed-orders", staff(OrdersRead)),
         // Nobody can guess a page's token.
@@ -1039,6 +1049,10 @@ fn daily_work() -> Vec<Rule> {
             .body(json!({"phone": "030 1"})),
         delete("orders", "/customers/{id}", staff(CustomersWrite)).at("/customers/$customer"),
         get("orders", "/customers/{id}/data", staff(CustomersRead).and(OrdersRead)).at("/customers/$customer/data"),
+        get("orders", "/customers/{id}/erasure-delays", staff(CustomersRead).and(OrdersRead))
+            .at("/customers/$customer/erasure-delays"),
+        get("orders", "/own-erasure-delays", SIGNED_IN),
+        get("orders", "/retention", staff(SettingsWrite)),
         get("cart", "/active-apps", ADMIN),
         post("cart", "/customer-tags", ADMIN).body(json!({"after": 999_999, "until": 999_999, "is_last": false,
             "customers": [{"id": "$uuid", "keys": ["ines@example.com"], "tags": ["trade"]}]})),

@@ -1,11 +1,13 @@
 //! Mutations of customer records.
 
-use domain::CustomerId;
+use domain::{CustomerId, OrderId};
 use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use orders_client::OrdersClient;
 use orders_client::customers::{CustomerFields, CustomersApi, TagCustomers};
+use orders_client::{OrdersApi, OrdersClient};
 use service::{Caller, Error};
+use users_client::UsersClient;
+use users_client::joins::{DetachGuest, GuestJoinsApi};
 
 use super::queries::Customer;
 
@@ -47,6 +49,20 @@ impl CustomerMutations {
     #[mutation(OrdersClient::TAG_CUSTOMERS)]
     async fn tag_customers(scope: &Scope, caller: &Caller, input: TagCustomers) -> Result<(), Error> {
         scope.clients.orders.tag_customers(caller, input).await
+    }
+
+    /// Takes a guest's order away from the customer whose email address was entered by mistake (CUSTOMERS_WRITE). Other
+    /// orders of the same guest session go with it. Links in emails to the wrong address stop working.
+    #[mutation(UsersClient::DETACH_GUEST)]
+    async fn detach_order(
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+        #[graphql(desc = "The buyer's right email address. Without one, the order sends no more emails.")]
+        email: Option<String>,
+    ) -> Result<(), Error> {
+        let order = scope.clients.orders.order(&Caller::of_service("gateway", &scope.keys)?, order_id).await?;
+        scope.clients.users.detach_guest(caller, order.user_id, DetachGuest { email }).await
     }
 
     /// Erases a customer for good (CUSTOMERS_WRITE): deletes the record, closes the account and guests, and erases the

@@ -10,12 +10,13 @@ use gateway_shop::integrations::metadata::items;
 use gateway_shop::scope::Scope;
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use orders_client::customers::{self, CustomerFilter, CustomersApi, LastOrder};
+use orders_client::erasure::{ErasureApi, ErasureDelay, Retention};
 use orders_client::notes::OrderNotesApi;
 use orders_client::summaries::OrderSummariesApi;
 use orders_client::{OrderFilter, fulfillments};
 use products_client::customer_groups::CustomerGroupsApi;
 use serde_json::json;
-use service::{Error, Found};
+use service::{Error, Found, Permission};
 use users_client::UsersApi;
 use users_client::metadata::CustomerMetadata;
 
@@ -39,6 +40,16 @@ impl Customer {
             number: history.last_number.clone(),
             created_at: history.last_placed_at,
         })
+    }
+
+    /// The orders that the customer's requested erasure waits for: at most 100, newest first. Empty without ORDERS_READ.
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn erasure_delays(&self, ctx: &Context<'_>) -> Result<Vec<ErasureDelay>> {
+        let scope = Scope::of(ctx);
+        if self.0.erasure_requested_at.is_none() || !scope.caller.can(Permission::OrdersRead) {
+            return Ok(Vec::new());
+        }
+        scope.clients.orders.erasure_delays(&scope.caller, self.0.id).await.map_err(fault)
     }
 
     /// Public metadata, including that of the account, sorted by key.
@@ -120,6 +131,15 @@ impl CustomerQueries {
     ) -> Option<Customer> {
         let scope = Scope::of(ctx);
         found(ctx, scope.clients.orders.customer(&scope.caller, id.parse().ok()?).await).map(Customer)
+    }
+
+    /// The state of the retention period, `Shop.retentionDays` (SETTINGS_WRITE).
+    async fn retention(&self, ctx: &Context<'_>) -> Result<Retention> {
+        let scope = Scope::of(ctx);
+        let retention = scope.clients.orders.retention(&scope.caller).await.map_err(fault)?;
+        // This process knows of its own change before the orders service does.
+        let is_confirmed = retention.is_confirmed || scope.shop().map_err(fault)?.retention_days.is_some();
+        Ok(Retention { is_confirmed, ..retention })
     }
 
     /// A copy of a customer's data as JSON, including staff notes, for an access request (CUSTOMERS_READ and ORDERS_READ).

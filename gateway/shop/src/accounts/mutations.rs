@@ -14,6 +14,7 @@ use users_client::{
     ResetPassword, UpdateProfile, UsersApi,
 };
 
+use crate::accounts::guest_session;
 use crate::accounts::user::User;
 use crate::scope::Scope;
 
@@ -78,7 +79,8 @@ pub struct UserMutations;
 
 #[mutations]
 impl UserMutations {
-    /// Creates an account and logs the user in.
+    /// Creates an account, emails a link that verifies its address, and logs the user in. A guest's orders and cart
+    /// follow, as with `loginUser`, and the address of their last order is saved.
     #[mutation(key = random)]
     async fn register_user(
         ctx: &Context<'_>,
@@ -87,8 +89,13 @@ impl UserMutations {
         input: Register,
         #[graphql(desc = "The id of an anonymous cart to assign to the new user.")] cart_id: Option<ID>,
     ) -> Result<RegisterUserPayload, Error> {
-        let registered = scope.clients.users.register(caller, input).await?;
-        Ok(begin_session(ctx, scope, caller, registered, cart_id).await?.into())
+        let language = scope.language(input.language)?;
+        let mut account = scope.clients.users.register(caller, Register { language, ..input }).await?;
+        if let Some(token) = guest_session::join(ctx, scope, &account.token).await? {
+            guest_session::save_order_address(scope, &token).await;
+            account.token = token;
+        }
+        Ok(begin_session(ctx, scope, caller, account, cart_id).await?.into())
     }
 
     /// Starts a guest session, for ordering without an account. The guest is logged in until the session ends, and
@@ -108,7 +115,8 @@ impl UserMutations {
         Ok(begin_session(ctx, scope, caller, guest, cart_id).await?.into())
     }
 
-    /// Converts the calling guest to a registered account, which keeps the guest's email address and orders.
+    /// Converts the calling guest to a registered account, which keeps the guest's email address and orders. The
+    /// address of their last order is saved, and a link that verifies the email address is sent.
     #[mutation(require = user())]
     async fn keep_account(
         ctx: &Context<'_>,
@@ -116,13 +124,16 @@ impl UserMutations {
         caller: &Caller,
         input: KeepAccount,
     ) -> Result<KeepAccountPayload, Error> {
-        let session = scope.clients.users.keep_account(caller, input).await?;
+        let language = scope.language(input.language)?;
+        let session = scope.clients.users.keep_account(caller, KeepAccount { language, ..input }).await?;
+        guest_session::save_order_address(scope, &session.token).await;
         Ok(logged_in(ctx, scope, session, None).await?.into())
     }
 
     /// Logs in with email address and password, and returns a bearer token. A session for `refreshSession` starts only
     /// for pages on the same origin as `/graphql`. Over a WebSocket, send the token in the payload of
-    /// `connection_init`: `{"Authorization": "Bearer …"}`.
+    /// `connection_init`: `{"Authorization": "Bearer …"}`. If the request has a guest's token or session cookie, that
+    /// guest's orders and cart become the account's, unless it is a staff account.
     #[mutation(key = none)]
     async fn login_user(
         ctx: &Context<'_>,
@@ -137,12 +148,12 @@ impl UserMutations {
             Err(error) if error.code == "invalid_credentials" => {
                 Ok(LoginUserPayload { user_errors: UserError::of(&error), ..Default::default() })
             }
-            session => Ok(logged_in(ctx, scope, session?, cart_id).await?.into()),
+            session => Ok(logged_in_with_guest(ctx, scope, session?, cart_id).await?.into()),
         }
     }
 
     /// Changes an account's email address or username. The previous address gets an email, unless a guest changes their
-    /// own. Omitted fields keep their value.
+    /// own, and an account's new one gets a verification link. Its guest orders follow. Omitted fields keep their value.
     #[mutation(require = authenticated(), returns(user = "The account after the change"))]
     async fn update_profile(
         scope: &Scope,
@@ -156,7 +167,8 @@ impl UserMutations {
             Some(id) => id,
             None => caller.user()?.user_id,
         };
-        let user = scope.clients.users.update_profile(caller, id, input).await?;
+        let language = if caller.user_id() == Some(id) { scope.language(input.language)? } else { input.language };
+        let user = scope.clients.users.update_profile(caller, id, UpdateProfile { language, ..input }).await?;
         Ok(User::new(user, scope.caller.clone()))
     }
 
@@ -217,14 +229,15 @@ impl UserMutations {
     ) -> Result<ResetPasswordPayload, Error> {
         let language = scope.shop()?.language(scope.language(language)?);
         let session = scope.clients.users.reset_password(caller, ResetPassword { language, ..input }).await?;
-        Ok(logged_in(ctx, scope, session, cart_id).await?.into())
+        Ok(logged_in_with_guest(ctx, scope, session, cart_id).await?.into())
     }
 
-    /// Permanently closes the caller's account. Personal data is masked, all sessions end, and reviews are deleted
-    /// shortly after; orders are kept.
+    /// Permanently closes the caller's account. Logins, sessions and subscriptions end at once. The personal data in
+    /// their orders, also guest orders of a verified address, is erased once `erasureDelays` have ended. Invoices stay.
     #[mutation(require = user(), returns(done = "true if the account was closed"))]
     async fn delete_account(scope: &Scope, caller: &Caller, input: CloseAccount) -> Result<bool, Error> {
-        scope.clients.users.close_account(caller, input).await?;
+        let language = scope.language(input.language)?;
+        scope.clients.users.close_account(caller, CloseAccount { language, ..input }).await?;
         scope.session.end();
         Ok(true)
     }
@@ -254,6 +267,19 @@ async fn begin_session(
     Ok(LoggedIn { user: User::new(account.user, caller), token: account.token, user_errors })
 }
 
+/// Like [`logged_in`], for a login that may replace a guest's session.
+pub async fn logged_in_with_guest(
+    ctx: &Context<'_>,
+    scope: &Scope,
+    mut answer: LoginAnswer,
+    cart: Option<ID>,
+) -> Result<LoggedIn, Error> {
+    if let Some(token) = guest_session::join(ctx, scope, &answer.token).await? {
+        answer.token = token;
+    }
+    logged_in(ctx, scope, answer, cart).await
+}
+
 /// Completes a login: sets the session cookie, assigns the cart, and returns the account as seen by its owner.
 pub async fn logged_in(
     ctx: &Context<'_>,
@@ -267,15 +293,24 @@ pub async fn logged_in(
     Ok(LoggedIn { user: User::new(answer.user, caller), token: answer.token, user_errors })
 }
 
-/// Assigns a cart to the user who has just logged in. The login succeeds regardless: a domain error becomes a user
-/// error, and any other error a top-level error, next to the account.
+/// Assigns a cart, and those of their guests, to the user who has just logged in. The login succeeds regardless: a domain
+/// error becomes a user error, and any other error a top-level error, next to the account.
 async fn adopt(ctx: &Context<'_>, scope: &Scope, caller: &Caller, cart: Option<ID>) -> Vec<UserError> {
-    let Some(cart) = cart else { return Vec::new() };
-    let adopted = match id_of::<CartId>(&cart, "cart_id") {
-        Ok(cart) => scope.clients.cart.adopt(caller, cart).await.map(|_| ()),
-        Err(error) => Err(error),
+    let carts = &scope.clients.cart;
+    let given = async {
+        let Some(cart) = cart else { return Ok(()) };
+        carts.adopt(caller, id_of::<CartId>(&cart, "cart_id")?).await.map(drop)
     };
-    match adopted {
+    let of_guests = async {
+        let (guests, caller) = (&caller.authenticated()?.own_guests, caller.with_idempotency_key(None));
+        if !guests.is_empty() {
+            for cart in carts.active_carts_of_users(&caller, guests).await? {
+                carts.adopt(&caller, cart.id).await?;
+            }
+        }
+        Ok(())
+    };
+    match given.await.and(of_guests.await) {
         Ok(()) => Vec::new(),
         Err(error) if error.is_domain() => UserError::of(&at_field(error, "cart_id")),
         Err(error) => {

@@ -6,7 +6,7 @@ use graphql::{Context, ID, Object, Result, SimpleObject};
 use service::{Caller, Error, Found};
 use users_client::openid::{BeginProviderLogin, CompleteProviderLogin, ProviderLoginApi};
 
-use crate::accounts::mutations::{LoggedIn, logged_in};
+use crate::accounts::mutations::{LoggedIn, logged_in_with_guest};
 use crate::accounts::user::User;
 use crate::scope::Scope;
 
@@ -95,7 +95,7 @@ impl ProviderLoginMutations {
                 ..Default::default()
             });
         };
-        let LoggedIn { user, token, user_errors } = logged_in(ctx, scope, session, cart_id).await?;
+        let LoggedIn { user, token, user_errors } = logged_in_with_guest(ctx, scope, session, cart_id).await?;
         Ok(CompleteProviderLoginPayload { user: Some(user), token: Some(token), attempt: None, user_errors })
     }
 }

@@ -5,6 +5,7 @@ use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::meter::MAX_COMPLEXITY;
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use orders_client::erasure::{ErasureApi, ErasureDelay};
 use service::{Caller, Permission, Role};
 use users_client::totp::{TotpApi, TwoFactorStatus};
 use users_client::{UserFilter, UsersApi, UsersClient};
@@ -144,6 +145,13 @@ impl UserQueries {
         let filter = UserFilter { q, role };
         let users = scope.clients.users.users(&scope.caller, filter, page.query()).await.map_err(fault)?;
         Ok(page.connection(users, |user| User::new(user, scope.caller.clone())))
+    }
+
+    /// The orders that the erasure would wait for if the caller deleted their account now: at most 100, newest first.
+    #[graphql(complexity = "100 + child_complexity")]
+    async fn erasure_delays(&self, ctx: &Context<'_>) -> Result<Vec<ErasureDelay>> {
+        let scope = Scope::of(ctx);
+        scope.clients.orders.own_erasure_delays(&scope.caller).await.map_err(fault)
     }
 
     /// Exports all data that the shop stores about the caller, as JSON: account, sessions, orders, payments and cart.

@@ -20,8 +20,8 @@ pub struct GuestOrderQueries;
 
 #[Object]
 impl GuestOrderQueries {
-    /// The orders that were placed as a guest with the caller's email address, or that staff entered for it, newest
-    /// first. Empty until the caller has verified that address.
+    /// The orders that were placed as a guest with an email address that the caller has verified, also an earlier one,
+    /// or that staff entered for it, newest first. The orders that a guest's session brought along are in `orders`.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn guest_orders(
         &self,

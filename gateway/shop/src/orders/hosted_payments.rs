@@ -192,7 +192,7 @@ impl HostedPaymentMutations {
         #[graphql(desc = "The order's id.")] order_id: OrderId,
     ) -> Result<Order, Error> {
         let order = scope.clients.orders.order(&scope.caller, order_id).await?;
-        if caller.owner_filter(Permission::RefundsWrite)?.is_some_and(|owner| owner != order.user_id) {
+        if !caller.can(Permission::RefundsWrite) && !caller.owns(order.user_id) {
             return Err(Error::not_found("order_not_found", "order not found"));
         }
         Ok(Order::new(Box::pin(close_page(scope, caller, order)).await?, scope.caller.clone()))

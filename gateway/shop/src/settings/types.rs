@@ -206,6 +206,11 @@ impl ShopType {
         self.0.backorder_days()
     }
 
+    /// Days after a customer's last order until their guests, addresses and notes are erased.
+    fn retention_days(&self) -> u32 {
+        self.0.retention_days()
+    }
+
     /// The customer emails that the merchant has reworded (SETTINGS_READ).
     fn email_texts(&self, ctx: &Context<'_>) -> Option<Vec<EmailText>> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead))?;

@@ -120,7 +120,7 @@ pub trait CartApi: Send + Sync {
     #[delete("/cart/{id}", public, id = "delete_cart", errors(409))]
     async fn delete(&self, caller: &Caller, id: CartId) -> Result<(), Error>;
 
-    /// Assigns an anonymous cart to the caller and merges it into the caller's latest active cart, if there is one. An
+    /// Assigns an anonymous cart, or one of a guest who has joined their account, to the caller and merges it into the caller's latest active cart, if there is one. An
     /// older active cart of the caller is merged the same way. If the carts do not fit into one, both stay as they are.
     // If the caller has an active cart, the given cart is merged into the latest one and deleted, and the merged cart
     // is returned. Both then stay as they are.

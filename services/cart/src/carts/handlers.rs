@@ -67,7 +67,7 @@ impl CartApi for Carts {
         if user_ids.len() > MAX_CARTS {
             return Err(Error::invalid("user_ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
-        let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| own.is_none_or(|own| own == *id)).collect();
+        let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| own.is_none() || caller.owns(*id)).collect();
         let db = self.database.read().await?;
         let found = carts::read_latest_of_users(&db, &seen).await?;
         drop(db);
@@ -296,12 +296,13 @@ async fn adopt(
     let (mut given, others): (Vec<_>, Vec<_>) =
         carts::lock(tx, &ids).await?.into_iter().partition(|stored| stored.cart.id == cart_id);
     let mut given = given.pop().ok_or_else(cart_not_found)?;
-    given.check_usable(Some(user))?;
-    let is_own = given.cart.user_id.is_some();
-    if is_own && matches!(given.cart.status, CartStatus::CheckingOut | CartStatus::Ordered) {
+    if !given.is_within_reach(caller) {
+        return Err(cart_not_found());
+    }
+    if given.cart.user_id.is_some() && matches!(given.cart.status, CartStatus::CheckingOut | CartStatus::Ordered) {
         return Ok(given.cart);
     }
-    let is_in_use = is_own && given.cart.status == CartStatus::Active;
+    let is_in_use = given.cart.user_id == Some(user) && given.cart.status == CartStatus::Active;
     given.reopen_for_change()?;
     // Between finding and locking it, the latest cart may have been checked out.
     let own = others.into_iter().find(|own| own.cart.user_id == Some(user) && own.cart.status == CartStatus::Active);

@@ -42,7 +42,7 @@ impl Carts {
 
     /// Reads a cart that the caller may use. Refusing is left to the transaction, which may have a response to replay.
     pub(crate) async fn usable_cart(&self, caller: &Caller, id: CartId) -> Result<Option<StoredCart>, Error> {
-        Ok(self.by_id.find(id).await?.filter(|stored| stored.check_usable(caller.user_id()).is_ok()))
+        Ok(self.by_id.find(id).await?.filter(|stored| stored.is_within_reach(caller)))
     }
 
     /// Fetches the prices of a cart's lines, and of a product that is being added.

@@ -137,6 +137,11 @@ impl StoredCart {
         if self.cart.user_id.is_none() || self.cart.user_id == user { Ok(()) } else { Err(cart_not_found()) }
     }
 
+    /// Returns whether the cart is anonymous, the caller's, or that of a guest who has logged in as the caller.
+    pub fn is_within_reach(&self, caller: &Caller) -> bool {
+        self.cart.user_id.is_none_or(|user| caller.owns(user))
+    }
+
     /// Checks that the lines may be changed, and increments the version. Reactivates an abandoned cart.
     pub fn reopen_for_change(&mut self) -> Result<(), Error> {
         self.check_changeable()?;

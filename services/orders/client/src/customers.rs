@@ -55,6 +55,9 @@ pub struct Customer {
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     #[graphql(skip)]
     pub private_metadata: Metadata,
+    /// When the customer deleted their account, if the erasure still waits for their orders; otherwise null.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub erasure_requested_at: Option<DateTime<Utc>>,
     /// When the address was first used.
     pub created_at: DateTime<Utc>,
 }
@@ -248,7 +251,7 @@ pub struct FormSubmission {
     pub message: Option<String>,
 }
 
-/// An order that was placed as a guest with the caller's verified email address.
+/// An order that was placed as a guest with an email address that the caller has verified.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[graphql(complex)]
 pub struct GuestOrder {
@@ -330,11 +333,11 @@ pub trait CustomersApi: Send + Sync {
     #[get("/customers/{id}/data", staff(CustomersRead))]
     async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error>;
 
-    /// Get the data under the caller's email address. Empty until that address is verified.
+    /// Get the caller's guests and, once their email address is verified, the data under it.
     #[get("/own-customer-record", signed_in)]
     async fn own_record(&self, caller: &Caller) -> Result<OwnRecord, Error>;
 
-    /// List the orders that guests placed with the caller's email address. Empty until that address is verified.
+    /// List the orders that guests placed with an address that the caller has verified, also an earlier one.
     #[get("/orders/of-guests", signed_in)]
     async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error>;
 }

@@ -10,6 +10,7 @@ pub mod customers;
 pub mod downloads;
 pub mod drafts;
 pub mod edits;
+pub mod erasure;
 pub mod forms;
 pub mod fulfillments;
 pub mod gift_cards;

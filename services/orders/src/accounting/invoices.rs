@@ -61,12 +61,12 @@ impl InvoicesApi for Invoices {
     }
 
     async fn invoices_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<InvoiceList, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", "at most 100 orders at once"));
         }
         let db = self.orders.database.read().await?;
-        Ok(InvoiceList { items: repository::of_orders(&db, ids, owner).await? })
+        Ok(InvoiceList { items: repository::of_orders(&db, ids, owner.as_deref()).await? })
     }
 
     async fn invoice_pdf(&self, caller: &Caller, id: InvoiceId, token: Option<&str>) -> Result<InvoiceFile, Error> {
@@ -100,7 +100,7 @@ impl Invoices {
         let not_found = || Error::not_found("invoice_not_found", "invoice not found");
         let orders = &self.orders;
         let stored = repository::find(&orders.database, id).await?.ok_or_else(not_found)?;
-        let is_own = caller.user_id() == Some(stored.user_id);
+        let is_own = caller.owns(stored.user_id);
         if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(stored.order_id, token).await?) {
             return Err(not_found());
         }

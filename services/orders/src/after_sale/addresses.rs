@@ -14,7 +14,7 @@ use service::{Caller, Error, Permission};
 
 use super::apps;
 use super::sale::Sale;
-use crate::record::model::{is_owner, own_or};
+use crate::record::model::own_or;
 use crate::record::updates::{publish_update, record_audit_entry};
 use crate::{Orders, checkout, record};
 
@@ -56,7 +56,7 @@ pub async fn correct(
         return Ok(order);
     }
     repository::correct_address(tx, id, address, billing).await?;
-    if !is_owner(caller, order.user_id) {
+    if !caller.owns(order.user_id) {
         record_audit_entry(tx, caller, CORRECT_ADDRESS, &order, None).await?;
     }
     publish_update(tx, id).await

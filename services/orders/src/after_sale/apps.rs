@@ -38,7 +38,13 @@ impl Orders {
     /// Returns a customer's email address, if they have one.
     pub(crate) async fn email_for_apps(&self, user: UserId) -> Result<Option<String>, Error> {
         let Some(apps) = &self.apps else { return Ok(None) };
-        Ok(apps.users.users_by_ids(&apps.caller()?, &[user]).await?.pop().map(|user| user.email))
+        Ok(apps
+            .users
+            .users_by_ids(&apps.caller()?, &[user])
+            .await?
+            .pop()
+            .map(|user| user.email)
+            .filter(|email| !email.is_empty()))
     }
 
     /// Checks that the apps allow an order. Never call it in a transaction or while holding a connection.

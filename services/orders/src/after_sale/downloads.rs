@@ -30,7 +30,7 @@ impl Downloads {
         Arc::new(Downloads { orders: links.orders.clone(), links, files })
     }
 
-    /// Returns an order's downloads. A closed account has none.
+    /// Returns an order's downloads. An erased customer has none.
     pub(crate) async fn of(&self, order: &Order) -> Result<Vec<Download>, Error> {
         let Some(customer) = self.links.customer(order.user_id).await? else { return Ok(Vec::new()) };
         let download = |(item_id, ProductFile { id, name, size_bytes, .. })| {

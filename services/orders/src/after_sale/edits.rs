@@ -47,10 +47,10 @@ pub struct Edits {
 #[async_methods]
 impl OrderEditsApi for Edits {
     async fn edits_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderEdit>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         record::model::check_batch(ids)?;
         let db = self.orders.database.read().await?;
-        Ok(repository::of_orders(&db, ids, owner).await?)
+        Ok(repository::of_orders(&db, ids, owner.as_deref()).await?)
     }
 
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {

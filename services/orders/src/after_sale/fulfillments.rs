@@ -83,10 +83,10 @@ impl Orders {
 #[async_methods]
 impl FulfillmentsApi for Fulfillments {
     async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         check_batch(orders)?;
         let db = self.orders.database.read().await?;
-        Ok(repository::of_orders(&db, orders, owner).await?)
+        Ok(repository::of_orders(&db, orders, owner.as_deref()).await?)
     }
 
     async fn create_fulfillment(

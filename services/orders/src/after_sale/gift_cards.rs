@@ -238,7 +238,9 @@ impl GiftCardDelivery {
         }
         self.links.held_order(caller, id, token).await?;
         let is_proved = |address| customer.email_verified && email_address::is_same(&customer.email, address);
-        if previous.is_none_or(is_proved) || token.is_none() && customer.is_guest {
+        if previous.is_none_or(is_proved)
+            || token.is_none() && customer.is_guest && caller.user_id() == Some(customer.id)
+        {
             return Ok(());
         }
         Err(Error::conflict(

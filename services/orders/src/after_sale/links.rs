@@ -13,8 +13,14 @@ use service::{Caller, Error, TokenKeys};
 pub use token::{is_valid, sign};
 use users_client::{User, UsersApi};
 
-use crate::record::model::{is_owner, not_found};
+use crate::record::model::not_found;
 use crate::{Orders, SERVICE};
+
+/// Returns the path of an order's link for an email to `address`. Browsers send a fragment neither to the server nor in
+/// `Referer`.
+pub(crate) fn path(keys: &TokenKeys, id: OrderId, address: &str) -> String {
+    format!("/orders/{id}/view#token={}", sign(keys, id, address, Utc::now()))
+}
 
 /// Opens order links, and signs them for emails.
 pub struct Links {
@@ -41,10 +47,10 @@ impl Links {
         if let Some(token) = token {
             return self.order_of(id, token).await;
         }
-        self.orders.by_id.find(id).await?.filter(|order| is_owner(caller, order.user_id)).ok_or_else(not_found)
+        self.orders.by_id.find(id).await?.filter(|order| caller.owns(order.user_id)).ok_or_else(not_found)
     }
 
-    /// Returns a customer's account; `None` if it is closed.
+    /// Returns a customer's account; `None` once it is erased.
     pub(crate) async fn customer(&self, id: UserId) -> Result<Option<User>, Error> {
         let caller = Caller::of_service(SERVICE, &self.keys)?;
         Ok(self.users.users_by_ids(&caller, &[id]).await?.pop())

@@ -105,7 +105,7 @@ impl RefundsApi for Refunds {
         let orders = record::repository::by_id(&db, &refunded).await?;
         let audience = if owner.is_none() { Audience::Staff } else { Audience::Shopper };
         let mut found = Vec::new();
-        for order in orders.values().filter(|order| owner.is_none_or(|owner| owner == order.user_id)) {
+        for order in orders.values().filter(|order| owner.is_none() || caller.owns(order.user_id)) {
             found.extend(ledgers[&order.id].iter().map(|refund| model::shown(order, refund, audience)));
         }
         found.sort_by_key(|refund| (refund.created_at, refund.id));

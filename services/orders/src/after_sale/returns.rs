@@ -50,7 +50,7 @@ impl Returns {
     /// Returns the order if the caller has ORDERS_WRITE, owns it or has the token of its link. Errors: `order_not_found`.
     async fn authorise(&self, caller: &Caller, id: OrderId, token: Option<String>) -> Result<Order, Error> {
         let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
-        if caller.can(Permission::OrdersWrite) || caller.user_id() == Some(order.user_id) {
+        if caller.can(Permission::OrdersWrite) || caller.owns(order.user_id) {
             return Ok(order);
         }
         self.links.order_of(id, &token.ok_or_else(not_found)?).await
@@ -161,12 +161,12 @@ impl ReturnsApi for Returns {
     }
 
     async fn returns_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderReturns>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
         let (db, shop) = (self.orders.database.read().await?, self.orders.config.shop.get());
-        Ok(repository::of_orders(&db, &shop, ids, owner).await?)
+        Ok(repository::of_orders(&db, &shop, ids, owner.as_deref()).await?)
     }
 }
 

@@ -41,7 +41,7 @@ impl Withdrawals {
         let db = self.orders.database.read().await?;
         let Some((order, customer)) = repository::order_with_number(&db, &number).await? else { return Ok(None) };
         drop(db);
-        if caller.user_id() == Some(customer) {
+        if caller.owns(customer) {
             return Ok(Some(order));
         }
         let email = match self.links.customer(customer).await {

@@ -13,7 +13,6 @@ use orders_client::customers::{
     Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder, OwnRecord, TagCustomers,
 };
 use orders_client::{Order, OrdersClient};
-use products_client::reviews::EraseReviews;
 use service::idempotency::{self, Operation};
 use service::{
     Caller, Error, Found, OnConstraint, Page, PageQuery, Permission, async_methods, email_address, validate,
@@ -22,14 +21,13 @@ use shop_settings::FieldOwner;
 use users_client::{UpdateProfile, User, UserFilter};
 
 use crate::after_sale::{links, withdrawals};
+use crate::customers::erasure::{Person, delete_record};
 use crate::customers::repository::projection;
-use crate::customers::{Customers, imported, repository};
-use crate::lifecycle::erasure;
+use crate::customers::{Customers, repository};
 use crate::{drafts, forms, record, reminders};
 
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
-const ERASE: Action = Action::named("customer.erase");
 const MAX_IDS: usize = 100;
 const MAX_TAGS: usize = 20;
 
@@ -91,10 +89,14 @@ impl CustomersApi for Customers {
         }
         let (mut customer, mut users) = self.with_users(id).await?;
         let email = email.filter(|email| *email != customer.email);
-        // An account that has not proved the old address must not take its guests' orders along.
-        let moves_alone = email.is_some()
-            && users.len() > 1
-            && self.users(customer.account_id.as_slice()).await?.iter().any(|account| !account.email_verified);
+        // An account that has not proved the old address takes only the guests along who have joined it.
+        let mut moves_alone = false;
+        if email.is_some()
+            && let Some(account) = self.users(customer.account_id.as_slice()).await?.pop()
+        {
+            let joined = repository::guests(&self.database().read().await?, &account).await?;
+            moves_alone = !account.email_verified && users.len() > joined.len() + 1;
+        }
         if moves_alone {
             users.truncate(1);
         }
@@ -151,41 +153,28 @@ impl CustomersApi for Customers {
         if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
-        let (Customer { id, email, .. }, mut buyers) = self.with_users(id).await?;
-        let users = self.users_with_address(&email).await?;
-        if users.iter().any(projection::is_staff) {
+        let (Customer { id, email, .. }, ids) = self.with_all_users(id).await?;
+        let users = self.users(&ids).await?;
+        if users.iter().any(|user| !user.is_closed() && projection::is_staff(user)) {
             return Err(Error::conflict("customer_is_staff", "this customer has a staff role; remove that first"));
         }
-        buyers.retain(|id| imported::is_without_user(*id));
-        buyers.extend(users.iter().map(|user| user.id));
-        self.database().write(move |tx| Box::pin(erase_orders(tx, buyers, email))).await?;
-        if let Err(error) = self.forward_erasures().await {
-            tracing::warn!(?error, "cannot erase the texts of a customer's payments now; will retry");
-        }
+        let mut addresses = self.former_addresses(&users).await?;
+        addresses.push(email);
+        self.erase_data(Person { users: ids.clone(), contact: None, addresses }).await?;
         for user in users {
-            // A review can outlast its order.
-            let reviews = EraseReviews { user_ids: vec![user.id], order_ids: Vec::new() };
-            self.reviews.erase_reviews(&self.as_service()?, reviews).await.found()?;
             self.accounts.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
-        let actor = caller.actor()?;
-        idempotency::write(self.database(), operation, move |tx| {
-            Box::pin(async move {
-                projection::lock(tx).await?;
-                repository::delete(tx, id).await?;
-                record(tx, id, actor, ERASE).await
-            })
-        })
-        .await?;
+        self.finish_erasure(&ids).await?;
+        let operator = caller.operator()?;
+        idempotency::write(self.database(), operation, move |tx| Box::pin(delete_record(tx, Some(id), ids, operator)))
+            .await?;
         self.tags.send_now().await;
         Ok(())
     }
 
     async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error> {
         caller.require(Permission::OrdersRead)?;
-        let (customer, mut user_ids) = self.with_users(id).await?;
-        user_ids.retain(|id| imported::is_without_user(*id));
-        user_ids.extend(self.users_with_address(&customer.email).await?.iter().map(|user| user.id));
+        let (customer, user_ids) = self.with_all_users(id).await?;
         let db = self.database().read().await?;
         let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
@@ -197,42 +186,49 @@ impl CustomersApi for Customers {
     }
 
     async fn own_record(&self, caller: &Caller) -> Result<OwnRecord, Error> {
-        let Some(User { email, .. }) = self.user(caller.user()?.user_id).await?.filter(|user| user.email_verified)
-        else {
-            return Ok(OwnRecord::default());
-        };
+        let Some(reader) = self.user(caller.user()?.user_id).await? else { return Ok(OwnRecord::default()) };
         let db = self.read_fresh().await?;
-        let mut own =
-            OwnRecord { form_submissions: forms::repository::of_sender(&db, &email).await?, ..OwnRecord::default() };
-        if let Some(id) = repository::id_of_address(&db, &email).await? {
+        let mut own = OwnRecord { user_ids: repository::guests(&db, &reader).await?, ..OwnRecord::default() };
+        own.user_ids.insert(0, reader.id);
+        if !reader.email_verified {
+            return Ok(own);
+        }
+        own.form_submissions = forms::repository::of_sender(&db, &reader.email).await?;
+        if let Some(id) = repository::id_of_address(&db, &reader.email).await? {
             let public = |all| Customer { note: None, tags: Vec::new(), private_metadata: Metadata::default(), ..all };
             own.customer = repository::find(&db, id).await?.map(public);
-            own.user_ids = repository::users(&db, id).await?;
         }
         Ok(own)
     }
 
     async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error> {
-        let (reader, after, rows) = (caller.user()?.user_id, page.after()?, page.rows()?);
+        let (claims, after, rows) = (caller.user()?, page.after()?, page.rows()?);
         let key = |order: &GuestOrder| order.id;
-        let Some(User { email, .. }) = self.user(reader).await?.filter(|user| user.email_verified) else {
-            return Page::new(&page, Vec::new(), key);
-        };
+        let Some(reader) = self.user(claims.user_id).await? else { return Page::new(&page, Vec::new(), key) };
         let db = self.read_fresh().await?;
-        let customer = repository::id_of_address(&db, &email).await?;
-        let ids = repository::guest_orders(&db, customer, reader, after, rows).await?;
+        let ids = repository::guest_orders(&db, &reader, &claims.own_guests, after, rows).await?;
         let orders = record::repository::by_id(&db, &ids).await?;
-        let linked = |order: &Order| GuestOrder {
-            id: order.id,
-            number: order.number_or_short(),
-            status: order.status,
-            awaiting_payment: order.awaiting_payment,
-            total: order.total,
-            current_total: Some(order.current().total),
-            created_at: order.created_at,
-            token: links::sign(&self.keys, order.id, &email, Utc::now()),
+        drop(db);
+        // The records can lag, so the users service has the last word on whose guest this is.
+        let mut guests = self.users(&Vec::from_iter(orders.values().map(|order| order.user_id))).await?;
+        guests.retain(|guest| match &guest.ties.account {
+            Some(account) => account.id == reader.id,
+            None => reader.email_verified && !guest.is_closed() && email_address::is_same(&guest.email, &reader.email),
+        });
+        let linked = |order: &Order| {
+            let guest = guests.iter().find(|guest| guest.id == order.user_id)?;
+            Some(GuestOrder {
+                id: order.id,
+                number: order.number_or_short(),
+                status: order.status,
+                awaiting_payment: order.awaiting_payment,
+                total: order.total,
+                current_total: Some(order.current().total),
+                created_at: order.created_at,
+                token: links::sign(&self.keys, order.id, &guest.email, Utc::now()),
+            })
         };
-        Page::new(&page, ids.iter().filter_map(|id| orders.get(id)).map(linked).collect(), key)
+        Page::new(&page, ids.iter().filter_map(|id| orders.get(id)).filter_map(linked).collect(), key)
     }
 }
 
@@ -246,7 +242,20 @@ impl Customers {
         Ok((customer, users))
     }
 
-    /// Returns all users with an address, including guests who have not ordered and so belong to no record.
+    /// Like [`Customers::with_users`], including the guests with its address who have not ordered, and so belong to no
+    /// record.
+    async fn with_all_users(&self, id: CustomerId) -> Result<(Customer, Vec<UserId>), Error> {
+        let (customer, mut ids) = self.with_users(id).await?;
+        let others = Vec::from_iter(self.users_with_address(&customer.email).await?.into_iter().map(|user| user.id));
+        let mut others = self.users(&others).await?;
+        others.retain(|user| {
+            let is_elsewhere = user.ties.account.as_ref().is_some_and(|account| !ids.contains(&account.id));
+            !is_elsewhere && !ids.contains(&user.id)
+        });
+        ids.extend(others.iter().map(|user| user.id));
+        Ok((customer, ids))
+    }
+
     async fn users_with_address(&self, email: &str) -> Result<Vec<User>, Error> {
         if email.is_empty() {
             return Ok(Vec::new());
@@ -260,17 +269,6 @@ impl Customers {
             page.cursor = Some(cursor);
         }
     }
-}
-
-async fn erase_orders(tx: &Transaction, users: Vec<UserId>, email: String) -> Result<(), Error> {
-    let is_open = repository::has_open_claim(tx, &users).await?
-        || erasure::erase_orders_of(tx, &users).await?.is_some()
-        || erasure::erase_address(tx, &email, &users).await?;
-    if is_open {
-        let message = "this customer has an open order, return, refund or withdrawal; finish or cancel it first";
-        return Err(Error::conflict("customer_has_open_orders", message));
-    }
-    Ok(())
 }
 
 async fn save(

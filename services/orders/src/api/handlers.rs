@@ -1,5 +1,7 @@
 //! Implementation of [`OrdersApi`]. Each operation runs at most one transaction.
 
+use std::cmp::Reverse;
+
 use std::slice;
 
 use cart_client::CheckoutCart;
@@ -24,7 +26,7 @@ use crate::checkout::model::Step;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
 use crate::checkout::{self, monitoring};
-use crate::record::model::{is_owner, not_found, own_or};
+use crate::record::model::{not_found, own_or};
 use crate::record::repository;
 use crate::record::repository::timelines;
 use crate::record::updates::record_audit_entry;
@@ -115,9 +117,14 @@ impl OrdersApi for Orders {
         if filter.user_id.is_some_and(|wanted| user != Some(wanted)) {
             return Page::new(&page, Vec::new(), |order: &Order| order.id);
         }
-        let db = self.database.read().await?;
-        let filter = OrderFilter { user_id: user, ..filter };
-        let rows = repository::orders(&db, &self.config.shop.get(), &filter, page.after()?, page.rows()?).await?;
+        let (db, shop) = (self.database.read().await?, self.config.shop.get());
+        let guests = own_guests(caller, user.as_slice())?.iter().copied().map(Some);
+        let mut rows = Vec::new();
+        for user_id in guests.chain([user]) {
+            let filter = OrderFilter { user_id, ..filter.clone() };
+            rows.extend(repository::orders(&db, &shop, &filter, page.after()?, page.rows()?).await?);
+        }
+        rows.sort_by_key(|order| Reverse(order.id));
         Page::new(&page, rows.into_iter().map(|order| self.with_instructions(order)).collect(), |order: &Order| {
             order.id
         })
@@ -144,9 +151,12 @@ impl OrdersApi for Orders {
         }
         let seen: Vec<UserId> = user_ids.iter().copied().filter(|id| own.is_none_or(|own| own == *id)).collect();
         let db = self.database.read().await?;
-        let mut rows = repository::orders_of_users(&db, &seen, page.after()?, page.rows()?).await?;
+        let guests = own_guests(caller, &seen)?;
+        let mut rows = repository::orders_of_users(&db, &[&seen, guests].concat(), page.after()?, page.rows()?).await?;
         let of_user = |user_id: UserId| {
-            let orders = rows.extract_if(.., |order| order.user_id == user_id);
+            let is_caller = caller.user_id() == Some(user_id);
+            let orders =
+                rows.extract_if(.., |order| order.user_id == user_id || is_caller && guests.contains(&order.user_id));
             let orders: Vec<Order> = orders.map(|order| self.with_instructions(order)).collect();
             Ok(OrdersOfUser { user_id, orders: Page::new(page, orders, |order| order.id)? })
         };
@@ -222,7 +232,7 @@ impl OrdersApi for Orders {
     }
 
     async fn timelines(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<Timeline>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let buyers = caller.buyer_filter(Permission::OrdersRead)?;
         if ids.len() > MAX_TIMELINES {
             return Err(Error::invalid(
                 "ids",
@@ -230,7 +240,9 @@ impl OrdersApi for Orders {
                 format!("ids must contain at most {MAX_TIMELINES} order ids"),
             ));
         }
-        self.timelines.find_each(&Vec::from_iter(ids.iter().map(|id| (*id, owner)))).await
+        let readers = buyers.map_or_else(|| vec![None], |buyers| buyers.into_iter().map(Some).collect());
+        let keys = Vec::from_iter(ids.iter().flat_map(|id| readers.iter().map(|reader| (*id, *reader))));
+        self.timelines.find_each(&keys).await
     }
 
     async fn sagas(&self, _caller: &Caller, filter: SagaFilter, page: PageQuery) -> Result<Page<Saga>, Error> {
@@ -298,7 +310,7 @@ impl Orders {
             Box::pin(async move {
                 let (before, order) = take_step(tx, &config, &caller, &step, refusal).await?;
                 // No audit entry if nothing changed, or if users cancel their own order.
-                let is_own_cancel = act == CANCEL_ORDER && is_owner(&caller, order.user_id);
+                let is_own_cancel = act == CANCEL_ORDER && caller.owns(order.user_id);
                 if before.version != order.version && !is_own_cancel {
                     if act == CANCEL_ORDER {
                         timelines::mark_cancelled_by_staff(tx, order.id).await?;
@@ -364,4 +376,10 @@ async fn saga_detail(db: &Connection, id: Uuid) -> Result<SagaDetail, Error> {
 
 fn no_saga() -> Error {
     Error::not_found("saga_not_found", "no saga found with this order, saga or correlation id")
+}
+
+/// Returns the guests whose orders are listed with the caller's, if the caller is one of the `listed` users.
+fn own_guests<'a>(caller: &'a Caller, listed: &[UserId]) -> Result<&'a [UserId], Error> {
+    let claims = caller.authenticated()?;
+    Ok(if listed.contains(&claims.user_id) { &claims.own_guests } else { &[] })
 }

@@ -19,7 +19,7 @@ impl OrderLinksApi for Links {
             record::model::add_shop_texts(&mut order, &shop);
             let refunds = refunds::for_shopper(&db, &order).await?;
             let invoices = invoices::repository::of_orders(&db, &[id], None).await?;
-            let fulfillments = fulfillments::repository::of_orders(&db, &[id], Some(order.user_id)).await?;
+            let fulfillments = fulfillments::repository::of_orders(&db, &[id], Some(&[order.user_id])).await?;
             let found = returns::repository::of_orders(&db, &shop, &[id], None).await?.pop();
             let (returns, returnable_until) = found.map(|it| (it.returns, it.returnable_until)).unwrap_or_default();
             let edits = if order.edited { edits::repository::of_orders(&db, &[id], None).await? } else { Vec::new() };

@@ -8,7 +8,6 @@ mod handlers;
 mod merge;
 mod model;
 pub(crate) mod repository;
-pub(crate) mod retention;
 mod tidy;
 
 use std::collections::HashSet;

@@ -8,18 +8,30 @@ use domain::{Address, CustomerId, Metadata, Money, OrderId, UserId};
 use json::Json;
 use orders_client::customers::{Customer, CustomerFields, CustomerFilter, TagCustomers};
 use service::email_address;
+use users_client::User;
 use uuid::Uuid;
 
 use super::summaries::repository::trimmed;
 use crate::record::repository::listing::{Listing, RECENT_ROWS, Words};
-use crate::record::repository::payment_status;
 
 const WORDS: Words =
     Words { table: "customers", key: "id", column: "words", queries: &["words_query"], recent_rows: RECENT_ROWS };
 
+/// Selects the guests of the user `$1`, whose address `$2` is verified if `$3`. A guest who has joined an account is in
+/// the record of that account's address.
+macro_rules! guests_of_reader {
+    () => {
+        "SELECT user_id FROM customer_users
+        WHERE customer_id = (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\"))
+          AND user_id <> $1 AND username IS NULL AND erasure_requested_at IS NULL AND coalesce(account_id = $1, $3::boolean)"
+    };
+}
+pub(crate) use guests_of_reader;
+
 database::statements! {
     CUSTOMERS = "SELECT id, CASE WHEN email LIKE '%@%' THEN email ELSE '' END AS email,
             name, phone, note, tags, addresses, consent_at, account_id, order_count, created_at, metadata, private_metadata,
+            (SELECT min(erasure_requested_at) FROM customer_users WHERE customer_id = customers.id) AS erasure_requested_at,
             ARRAY(SELECT key FROM jsonb_each_text(spent) ORDER BY key) AS currencies,
             ARRAY(SELECT value::numeric FROM jsonb_each_text(spent) ORDER BY key) AS amounts,
             ARRAY(SELECT (SELECT shipping_address FROM orders WHERE id = recent) FROM unnest(recent_orders) AS recent) AS shipped_to,
@@ -34,11 +46,13 @@ database::statements! {
     CUSTOMER_OF_USER = "SELECT customer_id FROM customer_users WHERE user_id = $1";
     CUSTOMER_OF_ADDRESS = "SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($1::text COLLATE \"C\")";
     USERS_OF_CUSTOMER = "SELECT user_id FROM customer_users WHERE customer_id = $1 ORDER BY username IS NULL, user_id";
-    GUEST_ORDERS = "SELECT id FROM customer_users u, LATERAL (SELECT id, status FROM orders WHERE user_id = u.user_id OFFSET 0) AS own
-        WHERE customer_id = $1 AND username IS NULL AND user_id <> $2 AND status NOT IN ('FAILED', 'COMPENSATED')
+    GUESTS_OF_READER = guests_of_reader!();
+    GUEST_ORDERS = concat!("SELECT id FROM (", guests_of_reader!(), ") AS u,
+            LATERAL (SELECT id, status FROM orders WHERE user_id = u.user_id OFFSET 0) AS own
+        WHERE user_id <> ALL ($4::uuid[]) AND status NOT IN ('FAILED', 'COMPENSATED')
           AND substr(user_id::text, 15, 1) <> '8' -- an order without a user has no link
-          AND ($3::uuid IS NULL OR id < $3)
-        ORDER BY id DESC LIMIT $4";
+          AND ($5::uuid IS NULL OR id < $5)
+        ORDER BY id DESC LIMIT $6");
     INSERT_CUSTOMER = "INSERT INTO customers (id, email, created_by_staff) VALUES ($1, $2, true)";
     INSERT_CALLER = "WITH added AS (
             INSERT INTO customers (id, email, phone) SELECT $1::uuid, $2::uuid::text, $4::text
@@ -52,8 +66,6 @@ database::statements! {
         WHERE id = $1";
     TAG_CUSTOMERS = "UPDATE customers SET tags = changed_tags(tags || $2::text[], $3) WHERE id = ANY ($1) RETURNING id, tags";
     SET_CUSTOMER_METADATA = "UPDATE customers SET metadata = $2, private_metadata = $3 WHERE id = $1";
-    OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING' OR balance_due IS NOT NULL
-        OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
     DELETE_CUSTOMER = "DELETE FROM customers WHERE id = $1";
 }
 
@@ -121,6 +133,7 @@ fn customer(row: &Row) -> Result<Customer, Error> {
         imported: row.try_get::<_, Option<Json<_>>>("imported")?.map(|Json(history)| history),
         metadata: row.get("metadata"),
         private_metadata: row.get("private_metadata"),
+        erasure_requested_at: row.get("erasure_requested_at"),
         created_at: row.get("created_at"),
     })
 }
@@ -135,15 +148,23 @@ pub async fn users(db: &Connection, id: CustomerId) -> Result<Vec<UserId>, Error
     Ok(db.query(USERS_OF_CUSTOMER, &[&id]).await?.iter().map(|row| row.get("user_id")).collect())
 }
 
-/// Lists the orders of a customer's guests other than `reader`, newest first, without failed ones.
+/// Lists the guests who have joined a user's account, or have that user's verified address.
+pub async fn guests(db: &Connection, reader: &User) -> Result<Vec<UserId>, Error> {
+    let rows = db.query(GUESTS_OF_READER, &[&reader.id, &reader.email, &reader.email_verified]).await?;
+    Ok(rows.iter().map(|row| row.get("user_id")).collect())
+}
+
+/// Lists the orders of a user's guests other than `except`, newest first, without failed ones.
 pub async fn guest_orders(
     db: &Connection,
-    id: Option<CustomerId>,
-    reader: UserId,
+    reader: &User,
+    except: &[UserId],
     after: Option<OrderId>,
     rows: i64,
 ) -> Result<Vec<OrderId>, Error> {
-    Ok(db.query(GUEST_ORDERS, &[&id, &reader, &after, &rows]).await?.iter().map(|row| row.get("id")).collect())
+    let User { id, email, email_verified, .. } = reader;
+    let found = db.query(GUEST_ORDERS, &[id, email, email_verified, &except, &after, &rows]).await?;
+    Ok(found.iter().map(|row| row.get("id")).collect())
 }
 
 /// Stores an empty record that staff create.
@@ -180,11 +201,6 @@ pub async fn set_metadata(
     private: &Metadata,
 ) -> Result<(), Error> {
     tx.execute(SET_CUSTOMER_METADATA, &[&id, &public.non_empty(), &private.non_empty()]).await.map(drop)
-}
-
-/// Returns whether any of these users has a balance due, or an unfinished return or refund.
-pub async fn has_open_claim(db: &Connection, users: &[UserId]) -> Result<bool, Error> {
-    Ok(!db.query(OPEN_CLAIMS, &[&users]).await?.is_empty())
 }
 
 /// Deletes a record.

@@ -19,10 +19,10 @@ const TAG: Action = Action::named("order.tag");
 #[async_methods]
 impl OrderSummariesApi for Customers {
     async fn order_summaries(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderSummary>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         check_batch(ids)?;
         let db = if owner.is_none() { self.read_fresh().await? } else { self.database().read().await? };
-        let mut summaries = repository::of_orders(&db, ids, owner).await?;
+        let mut summaries = repository::of_orders(&db, ids, owner.as_deref()).await?;
         for summary in &mut summaries {
             summary.customer.take_if(|_| !caller.can(Permission::CustomersRead));
             summary.tags.retain(|_| owner.is_none());

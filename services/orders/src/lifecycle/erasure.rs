@@ -2,10 +2,8 @@
 
 pub(crate) mod payments;
 
-use database::{OldRows, Transaction};
+use database::Transaction;
 use domain::{OrderId, UserId};
-
-use crate::Orders;
 
 /// The condition that a refund's reason was written by staff, and not by Prost.
 macro_rules! has_written_reason {
@@ -13,7 +11,7 @@ macro_rules! has_written_reason {
         "return_id IS NULL AND edit_id IS NULL AND reason NOT IN ('order_cancelled', 'Chargeback', 'Refunded at the provider')"
     };
 }
-pub(super) use has_written_reason;
+pub(crate) use has_written_reason;
 
 /// The one statement that erases orders, without its final `SELECT`. `$page` selects each order's `id` and `status`,
 /// whether it `waits` for a later run, and whether it is erased `on_request`. A request also erases tags, and the texts
@@ -67,28 +65,48 @@ macro_rules! erase_orders {
             WHERE order_id = erased.id AND event = 'OrderCancelled' AND detail IS NOT NULL) ")
     };
 }
-pub(super) use erase_orders;
+pub(crate) use erase_orders;
 
-/// Erases the orders that match a condition, except unfinished ones and those that wait for an invoice. A confirmed
-/// order is finished once all its units are cancelled.
-macro_rules! erase_finished {
-    ($orders:expr, on_request = $on_request:literal) => {
-        concat!(erase_orders!(concat!("
-            SELECT id, status, ", $on_request, " AS on_request, CASE status
-                    WHEN 'CONFIRMED' THEN (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id)
-                    ELSE status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') END IS NOT FALSE
-                AND shipping_address IS NOT NULL
-                OR EXISTS (SELECT FROM invoices_due WHERE order_id = orders.id) AS waits
-            FROM orders
-            WHERE ", $orders)), "
-        SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
-               (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits,
-               (SELECT count(*) FROM erased) AS done")
+/// The condition that a row of `orders` still needs its address. A confirmed order is finished once all its units are
+/// cancelled.
+macro_rules! is_unfinished {
+    () => {
+        "CASE status WHEN 'CONFIRMED' THEN (SELECT bool_or(cancelled < quantity) FROM order_items WHERE order_id = orders.id)
+            ELSE status NOT IN ('SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED') END IS NOT FALSE AND shipping_address IS NOT NULL"
     };
 }
+pub(crate) use is_unfinished;
+
+/// Erases the orders that match a condition, except unfinished ones, those that wait for an invoice, and those for which
+/// `$is_kept` holds.
+macro_rules! erase_finished {
+    ($orders:expr, on_request = $on_request:literal, unless = $is_kept:expr) => {
+        concat!(
+            $crate::lifecycle::erasure::erase_orders!(concat!(
+                "
+            SELECT id, status, ",
+                $on_request,
+                " AS on_request, ",
+                $crate::lifecycle::erasure::is_unfinished!(),
+                "
+                OR EXISTS (SELECT FROM invoices_due WHERE order_id = orders.id) OR ",
+                $is_kept,
+                " AS waits
+            FROM orders
+            WHERE ",
+                $orders
+            )),
+            "
+        SELECT (SELECT id FROM page ORDER BY id DESC LIMIT 1) AS last,
+               (SELECT id FROM page WHERE waits ORDER BY id LIMIT 1) AS waits,
+               (SELECT count(*) FROM erased) AS done"
+        )
+    };
+}
+pub(crate) use erase_finished;
 
 /// Erases the finished orders of the users `$1`. Returns their `last` order, one that `waits`, and the number `done`.
-pub const ORDERS_OF_USERS: &str = erase_finished!("user_id = ANY ($1)", on_request = true);
+pub const ORDERS_OF_USERS: &str = erase_finished!("user_id = ANY ($1)", on_request = true, unless = "false");
 /// Deletes the finished withdrawals of the email address `$1`, and the emails of all. Counts those `done` and `open`.
 pub const WITHDRAWALS_OF_SENDER: &str = "WITH
         deleted AS (DELETE FROM withdrawals WHERE lower(email) = lower($1) AND done_at IS NOT NULL RETURNING id),
@@ -104,20 +122,21 @@ pub const INVOICES_BEFORE: &str = "DELETE FROM invoices WHERE issued_on < $1";
 pub const PROTECT_INVOICES: &str = "ALTER TABLE invoices ENABLE TRIGGER invoices_unchangeable";
 
 database::statements! {
-    FORGET = erase_finished!(concat!("id > $1 AND id < ", database::first_id_days_ago!("$2"), " ORDER BY id LIMIT 1000"), on_request = false);
     FORGET_OF_USERS = ORDERS_OF_USERS;
-    /// The users' ids find what was stored under an earlier address.
+    /// `$1` has the addresses, in lower case. The users' ids find what was stored under others, and `$3` is the address
+    /// of their orders.
     ERASE_ADDRESS = "WITH drafts AS (
             DELETE FROM draft_orders
-            WHERE lower(email) = ANY ($2::uuid[]::text[] || lower($1::text))
+            WHERE lower(email) = ANY ($2::uuid[]::text[] || $1::text[])
                OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2))) RETURNING id),
         reminded AS (
-            DELETE FROM reminders WHERE mailbox = mailbox_of($1) AND lower(email) = lower($1) OR user_id = ANY ($2) RETURNING id),
-        forms AS (DELETE FROM form_submissions WHERE lower(email) = lower($1) RETURNING id),
-        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = lower($1) RETURNING id),
+            DELETE FROM reminders WHERE mailbox = ANY (ARRAY(SELECT mailbox_of(unnest($1)))) AND lower(email) = ANY ($1) OR user_id = ANY ($2) RETURNING id),
+        forms AS (DELETE FROM form_submissions WHERE lower(email) = ANY ($1) RETURNING id),
+        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = ANY ($1) RETURNING id),
         statements AS (
             DELETE FROM withdrawals
-            WHERE lower(email) = lower($1) OR sender_id = ANY ($2) OR customer_id = ANY ($2) AND return_id IS NOT NULL
+            WHERE lower(email) = ANY ($1) OR sender_id = ANY ($2)
+               OR customer_id = ANY ($2) AND (return_id IS NOT NULL OR lower(email) = lower($3))
             RETURNING id, done_at),
         recorded AS (
             INSERT INTO erased_rows TABLE drafts UNION TABLE reminded UNION TABLE forms UNION TABLE receipts UNION SELECT id FROM statements ON CONFLICT DO NOTHING)
@@ -129,19 +148,14 @@ pub(crate) async fn erase_orders_of(tx: &Transaction, users: &[UserId]) -> Resul
     Ok(tx.query_one(FORGET_OF_USERS, &[&users]).await?.get("waits"))
 }
 
-/// Deletes the drafts and withdrawals of an email address. Returns whether a withdrawal was open.
-pub(crate) async fn erase_address(tx: &Transaction, email: &str, users: &[UserId]) -> Result<bool, database::Error> {
-    Ok(tx.query(ERASE_ADDRESS, &[&email, &users]).await?.iter().any(|row| row.get("is_open")))
-}
-
-/// Creates the job that erases the addresses of orders placed more than `kept_days` days ago.
-pub(crate) fn addresses(kept_days: i32) -> OldRows {
-    OldRows::new(FORGET, kept_days)
-}
-
-impl Orders {
-    /// Erases the addresses of old orders that are shipped or finished. Returns the number of orders changed.
-    pub async fn forget_addresses(&self) -> Result<i64, service::Error> {
-        self.addresses.scan(&self.database).await
-    }
+/// Deletes the drafts, reminders, messages and withdrawals of these addresses and users, whose orders have the address
+/// `contact`. Returns whether a withdrawal was open.
+pub(crate) async fn erase_addresses(
+    tx: &Transaction,
+    addresses: &[String],
+    users: &[UserId],
+    contact: Option<&str>,
+) -> Result<bool, database::Error> {
+    let addresses = Vec::from_iter(addresses.iter().map(|address| address.to_lowercase()));
+    Ok(tx.query(ERASE_ADDRESS, &[&addresses, &users, &contact]).await?.iter().any(|row| row.get("is_open")))
 }

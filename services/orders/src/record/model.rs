@@ -70,13 +70,9 @@ pub fn check_batch(ids: &[OrderId]) -> Result<(), Error> {
     Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")))
 }
 
-pub fn is_owner(caller: &Caller, owner: UserId) -> bool {
-    caller.user_id() == Some(owner)
-}
-
 /// Returns `order_not_found` unless the caller is the owner or has the permission.
 pub fn own_or(caller: &Caller, owner: UserId, permission: Permission) -> Result<(), Error> {
-    if caller.can(permission) || is_owner(caller, owner) { Ok(()) } else { Err(not_found()) }
+    if caller.can(permission) || caller.owns(owner) { Ok(()) } else { Err(not_found()) }
 }
 
 pub fn not_found() -> Error {

@@ -53,7 +53,9 @@ impl Reminders {
         if let Some(id) = reminder.user_id {
             address = self.customers.user(id).await?.map(|user| address.unwrap_or(user.email));
         }
-        let Some(address) = address.filter(|_| !reminder.has_bought) else { return Ok(Err(Unsent::Deleted)) };
+        let Some(address) = address.filter(|it| !it.is_empty() && !reminder.has_bought) else {
+            return Ok(Err(Unsent::Deleted));
+        };
         let (mailbox, unsubscribed_at) = repository::suppression(&self.database().read().await?, &address).await?;
         // Only the address's proven owner can ask again.
         if unsubscribed_at.is_some_and(|at| !reminder.verified || at > reminder.created_at) {

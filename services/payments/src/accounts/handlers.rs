@@ -25,7 +25,7 @@ const MAX_PAYMENTS: usize = 150;
 #[async_methods]
 impl AccountsApi for Payments {
     async fn pay_balance(&self, caller: &Caller, order_id: OrderId, request: PayBalance) -> Result<Payment, Error> {
-        let owner = caller.owner_filter(Permission::OrdersWrite)?;
+        let owner = caller.buyer_filter(Permission::OrdersWrite)?;
         if !payment_method::has_page(&request.payment_method) {
             return Err(Error::invalid(
                 "payment_method",
@@ -41,7 +41,8 @@ impl AccountsApi for Payments {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let locked = Locked::load(tx, order_id).await?;
-                let locked = locked.filter(|it| owner.is_none_or(|owner| owner == it.account.checkout().user_id));
+                let locked = locked
+                    .filter(|it| owner.as_ref().is_none_or(|owner| owner.contains(&it.account.checkout().user_id)));
                 let mut locked = locked.ok_or_else(not_found)?;
                 locked.language = request.language;
                 locked.account.review().map_err(StoreError::from)?;
@@ -53,7 +54,7 @@ impl AccountsApi for Payments {
                     protection::store_address(tx, id, address).await?;
                 }
                 tx.after_commit(move || worker.nudge());
-                shown::payment_by_id(tx, id, owner).await?.ok_or_else(not_found)
+                shown::payment_by_id(tx, id, owner.as_deref()).await?.ok_or_else(not_found)
             })
         })
         .await

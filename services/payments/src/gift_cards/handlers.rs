@@ -103,13 +103,13 @@ impl GiftCardsApi for Payments {
     }
 
     async fn gift_cards_of_orders(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<GiftCard>, Error> {
-        let owner = caller.owner_filter(Permission::OrdersRead)?;
+        let owner = caller.buyer_filter(Permission::OrdersRead)?;
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_ORDERS} order ids")));
         }
         let db = self.database.read().await?;
         db.snapshot(Box::pin(async {
-            let mut cards = repository::of_orders(&db, ids, owner).await?;
+            let mut cards = repository::of_orders(&db, ids, owner.as_deref()).await?;
             if !caller.can(Permission::RefundsRead) {
                 return Ok(cards.into_iter().map(|card| GiftCard { note: None, ..card }).collect());
             }

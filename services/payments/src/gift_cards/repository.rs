@@ -35,7 +35,7 @@ macro_rules! cards_where {
 database::statements! {
     CARD = cards_where!("id = $1");
     CARD_WITH_CODE = cards_where!("id = (SELECT gift_card_id FROM gift_card_codes WHERE hash = $1)");
-    CARDS_OF_ORDERS = cards_where!("order_id = ANY($1) AND ($2::uuid IS NULL OR user_id = $2) ORDER BY order_id, id");
+    CARDS_OF_ORDERS = cards_where!("order_id = ANY($1) AND ($2::uuid[] IS NULL OR user_id = ANY ($2)) ORDER BY order_id, id");
     LIST_CARDS = cards_where!("id < $1
         AND ($2::text IS NULL OR last_characters = $3 OR replaces = upper($2) OR strpos(lower(note), lower($2)) > 0) ORDER BY id DESC LIMIT $4");
     ANY_CARD = "SELECT EXISTS (SELECT FROM gift_cards WHERE NOT test OR $1) AS issued";
@@ -124,7 +124,7 @@ pub(super) async fn with_code(db: &Connection, code: &GiftCardCode) -> Result<Op
 pub(super) async fn of_orders(
     db: &Connection,
     ids: &[OrderId],
-    owner: Option<UserId>,
+    owner: Option<&[UserId]>,
 ) -> Result<Vec<GiftCard>, StoreError> {
     db.query(CARDS_OF_ORDERS, &[&ids, &owner]).await?.iter().map(shown).collect()
 }

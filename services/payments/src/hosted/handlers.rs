@@ -56,9 +56,9 @@ impl HostedPaymentsApi for Payments {
     }
 
     async fn check_payment(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
-        let owner = caller.owner_filter(Permission::OrdersWrite)?;
+        let owner = caller.buyer_filter(Permission::OrdersWrite)?;
         let payments = self.by_order.find(order_id).await?.into_iter().flatten();
-        let payments: Vec<Payment> = payments.filter_map(|payment| shown::visible(payment, owner)).collect();
+        let payments: Vec<Payment> = payments.filter_map(|payment| shown::visible(payment, owner.as_deref())).collect();
         // A page is closed before the next one opens, and is then watched for late money.
         if let Some(latest) = payments.iter().rfind(|payment| payment_method::has_page(&payment.payment_method)) {
             read_soon(&self.worker, latest.id, CHECK_PAUSE).await?;
@@ -79,9 +79,10 @@ impl HostedPaymentsApi for Payments {
     }
 
     async fn close_payment_page(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
-        let owner = caller.owner_filter(Permission::RefundsWrite)?;
+        let owner = caller.buyer_filter(Permission::RefundsWrite)?;
         let mut payments = self.by_order.find(order_id).await?.into_iter().flatten();
-        let checkout = payments.next().and_then(|payment| shown::visible(payment, owner)).ok_or_else(not_found)?;
+        let checkout =
+            payments.next().and_then(|payment| shown::visible(payment, owner.as_deref())).ok_or_else(not_found)?;
         let has_page = payment_method::has_page(&checkout.payment_method);
         if has_page && repository::close_for_cart(&self.database, checkout.id).await? {
             read_soon(&self.worker, checkout.id, Duration::ZERO).await?;

@@ -98,7 +98,7 @@ async fn by_order(
 /// Restricts a payment to what `owner` may see: only their own, without reasons and notices for staff. `None` is staff.
 pub(crate) fn visible(
     mut payment: payments_client::Payment,
-    owner: Option<UserId>,
+    owner: Option<&[UserId]>,
 ) -> Option<payments_client::Payment> {
     let Some(owner) = owner else { return Some(payment) };
     for refund in &mut payment.refunds {
@@ -106,14 +106,14 @@ pub(crate) fn visible(
     }
     payment.notices.retain(|notice| *notice == PaymentNotice::ApproveAgain);
     payment.provider_reason = None;
-    (payment.user_id == owner).then_some(payment)
+    owner.contains(&payment.user_id).then_some(payment)
 }
 
 /// Loads a payment. If `owner` is given, only if it is that user's.
 pub(crate) async fn payment_by_id(
     db: &Connection,
     id: PaymentId,
-    owner: Option<UserId>,
+    owner: Option<&[UserId]>,
 ) -> Result<Option<payments_client::Payment>, StoreError> {
     let mut found = db.snapshot(Box::pin(async { all(db, &db.query(PAYMENT, &[&id]).await?).await })).await?;
     Ok(found.pop().and_then(|payment| visible(payment, owner)))

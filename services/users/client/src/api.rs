@@ -15,7 +15,7 @@ use crate::{ByIds, UsersClient};
 /// The operations of the users service: registration, login, sessions, profiles and roles.
 #[service::api(client = UsersClient, tag = "users")]
 pub trait UsersApi: Send + Sync {
-    /// Creates an account.
+    /// Creates an account, and emails a link that verifies its address.
     // With an idempotency key, a retry returns a byte-identical response. The caller has no account to scope the key
     // to, so the key must satisfy `service::IdempotencyKey::is_random`; otherwise 400 `invalid_idempotency_key`.
     #[post("/register", anonymous, status = 201, errors(409))]
@@ -67,15 +67,16 @@ pub trait UsersApi: Send + Sync {
     #[post("/profile/{id}/role", admin, errors(409))]
     async fn set_role(&self, caller: &Caller, id: UserId, input: SetRole) -> Result<User, Error>;
 
-    /// Changes the email address or username. An account's previous address is notified.
+    /// Changes the email address or username. An account's previous address is notified, the new one gets a verification
+    /// link, and its guests follow.
     #[patch("/profile/{id}", signed_in, errors(409, 429))]
     async fn update_profile(&self, caller: &Caller, id: UserId, input: UpdateProfile) -> Result<User, Error>;
 
-    /// Closes an account and permanently anonymises its personal data.
+    /// Closes an account with its guests. The personal data in their orders is erased once those are finished.
     #[delete("/profile/{id}", signed_in, errors(409))]
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
-    /// Closes the caller's own account. Requires the password, if it has one.
+    /// Closes the caller's own account, like `DELETE /profile/{id}`. Requires the password, if it has one.
     // 409 `last_admin`.
     #[post("/close-account", signed_in, errors(409, 429, 404 = "The account was just closed"))]
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error>;

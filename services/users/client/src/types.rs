@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 use service::{Permissions, Role};
 use uuid::Uuid;
 
+use crate::joins::Ties;
+
 /// Maximum number of ids in one [`crate::UsersApi::users_by_ids`] call.
 pub const MAX_IDS: usize = 200;
 
@@ -51,6 +53,10 @@ pub struct Register {
     /// Password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub password: Secret,
+    /// Language of the verification email, e.g. de or de-AT. In GraphQL the default is the best supported match for
+    /// Accept-Language, and otherwise the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<Language>,
 }
 
 /// `POST /guests`
@@ -71,6 +77,10 @@ pub struct KeepAccount {
     /// Password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub password: Secret,
+    /// Language of the verification email, e.g. de or de-AT. In GraphQL the default is the best supported match for
+    /// Accept-Language, and otherwise the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<Language>,
 }
 
 /// `POST /login`
@@ -164,6 +174,10 @@ pub struct CloseAccount {
     /// The current password, as confirmation. Omit it if the account has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password: Option<Secret>,
+    /// Language of the confirmation email, e.g. de or de-AT. In GraphQL the default is the best supported match for
+    /// Accept-Language, and otherwise the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<Language>,
 }
 
 /// `POST /profile/{id}/role`
@@ -201,7 +215,7 @@ pub struct UpdateProfile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = Password, max_length = 72)]
     pub current_password: Option<Secret>,
-    /// Language of the email to the previous address, e.g. de or de-AT. Defaults to the shop's.
+    /// Language of the emails to the previous and the new address, e.g. de or de-AT. Defaults to the shop's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }
@@ -221,7 +235,7 @@ pub struct ByIds {
 pub struct User {
     /// The user's id.
     pub id: UserId,
-    /// Email address, in the case in which it was entered.
+    /// Email address, in the case in which it was entered. Empty for a guest whom staff detached without one.
     pub email: String,
     /// The user's display name.
     pub username: String,
@@ -246,6 +260,10 @@ pub struct User {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[graphql(skip)]
     pub previous_emails: Vec<PreviousEmail>,
+    /// What connects the user with the same customer's other users. Absent if nothing does.
+    #[serde(default, skip_serializing_if = "Ties::is_empty")]
+    #[graphql(skip)]
+    pub ties: Ties,
     /// When the account was created.
     pub created_at: DateTime<Utc>,
     /// When the account last changed.
@@ -266,6 +284,11 @@ impl User {
     /// Returns the previous address that keeps the gift card codes of an order from this time, if one does.
     pub fn previous_email_at(&self, time: DateTime<Utc>) -> Option<&str> {
         self.previous_emails.iter().find(|previous| time < previous.replaced_at).map(|previous| previous.email.as_str())
+    }
+
+    /// Returns whether the user is closed, and kept only to finish their orders.
+    pub fn is_closed(&self) -> bool {
+        self.ties.erasure_requested_at.is_some()
     }
 
     /// Returns the name to use in emails: the username, or the email address for a guest, whose username is generated.

@@ -20,8 +20,6 @@ database::statements! {
             SELECT id, email, deleted_at IS NOT NULL AS is_erased, CASE WHEN NOT is_guest THEN password_hash END AS hash
             FROM users WHERE id = user_id LIMIT 1) u
         WHERE email_hash = ANY($1)";
-    IMPORTED_GUESTS_OF = "SELECT id FROM users WHERE is_imported AND is_guest
-        AND lower(email) = (SELECT lower(email) FROM users WHERE id = $1 AND email_verified AND NOT is_guest)";
     INSERT_IMPORTED = "WITH people AS (
             SELECT * FROM unnest($1::uuid[], $2::text[], $3::bytea[]) AS person (id, email, email_hash)),
         guests AS (
@@ -47,11 +45,6 @@ database::statements! {
 /// Whether any customer was imported.
 pub(crate) async fn has_any(db: &Connection) -> Result<bool, Error> {
     Ok(db.query_opt(HAS_IMPORTED, &[]).await?.is_some())
-}
-
-/// Returns the imported guests with an account's email address, if that is verified.
-pub(crate) async fn guests_of(db: &Connection, account: UserId) -> Result<Vec<UserId>, Error> {
-    Ok(db.query(IMPORTED_GUESTS_OF, &[&account]).await?.iter().map(|row| row.get("id")).collect())
 }
 
 /// Waits for other imports, and reads the people who were imported with these addresses, by key.

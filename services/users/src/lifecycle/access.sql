@@ -56,6 +56,11 @@ UPDATE users u SET email = f.email, username = f.username, password_hash = f.pas
         -- The replaced shop may lack these columns.
         previous_emails = coalesce(nullif(to_jsonb(f) -> 'previous_emails', 'null'), u.previous_emails),
         closed_on_request = to_jsonb(f) @> '{"closed_on_request": true}',
+        (account_id, own_guests, former_emails, last_contact) = (
+            SELECT (SELECT id FROM users WHERE id = later.account_id), own_guests, former_emails, last_contact
+            FROM jsonb_populate_record(u, to_jsonb(f)) later),
+        -- A requested erasure runs again, on the orders of the backup.
+        erased_at = CASE WHEN f.is_guest AND NOT to_jsonb(f) @> '{"closed_on_request": true}' THEN f.deleted_at END,
         staff_role_id = (SELECT id FROM staff_roles WHERE id = f.staff_role_id),
         permissions = coalesce((SELECT permissions FROM staff_roles WHERE id = f.staff_role_id), '{}'),
         totp_enabled = f.totp_enabled, totp_secret = f.totp_secret, totp_last_step = greatest(f.totp_last_step, u.totp_last_step),
@@ -66,6 +71,8 @@ UPDATE users u SET email = f.email, username = f.username, password_hash = f.pas
                 AND f.totp_last_step < u.totp_last_step THEN u.recovery_codes
             ELSE f.recovery_codes END
     FROM former_users f WHERE f.id = u.id AND u.id IN (SELECT id FROM changed_accounts);
+UPDATE users SET last_contact = NULL
+    WHERE last_contact IS NOT NULL AND id IN (SELECT id FROM former_users f WHERE to_jsonb(f) ->> 'erased_at' IS NOT NULL);
 -- Members whom the replaced shop does not know lose what their role has lost.
 UPDATE users u SET permissions = coalesce((SELECT permissions FROM staff_roles WHERE id = u.staff_role_id), '{}')
     WHERE cardinality(permissions) > 0;

@@ -9,7 +9,7 @@ use service::{Error, NetworkLimit};
 use users_client::User;
 use uuid::Uuid;
 
-use super::{NewToken, Unique, begin_only_session, close, user};
+use super::{NewToken, Unique, begin_only_session, user};
 
 database::statements! {
     /// Creates guests, starts their sessions and counts them against their networks.
@@ -36,12 +36,6 @@ database::statements! {
     /// Converts a guest to an account, whose email address must be unique.
     KEEP = concat!("UPDATE users SET is_guest = false, username = $2, password_hash = $3, updated_at = now()
         WHERE id = $1 RETURNING ", user_columns!());
-    /// Old guests without an active session. Locks in id order, like every statement that locks several accounts.
-    OVER = "SELECT id FROM users
-        WHERE is_guest AND NOT is_imported AND deleted_at IS NULL AND created_at < now() - $1::float8 * interval '1 second'
-            AND NOT EXISTS (SELECT FROM refresh_tokens
-                            WHERE user_id = users.id AND revoked_at IS NULL AND expires_at > now())
-        ORDER BY id LIMIT 1000 FOR NO KEY UPDATE SKIP LOCKED";
 }
 
 /// A guest to create.
@@ -104,14 +98,8 @@ pub(crate) async fn keep(
     hash: &str,
     token: &NewToken,
 ) -> Result<User, Error> {
+    crate::joins::repository::leave(tx, id).await?;
     let kept = tx.query_one(KEEP, &[&id, &username, &hash]).await.or_taken()?;
     begin_only_session(tx, id, token).await?;
     user(&kept)
-}
-
-/// Anonymises a batch of guests who are older than `kept` and have no active session. Returns their number.
-pub(crate) async fn close_some(tx: &Transaction, kept: Duration) -> Result<usize, Error> {
-    let over: Vec<UserId> = tx.query(OVER, &[&kept.as_secs_f64()]).await?.iter().map(|row| row.get("id")).collect();
-    close(tx, &over).await?;
-    Ok(over.len())
 }

@@ -1,6 +1,6 @@
 //! Implementation of [`SetupApi`].
 
-use domain::UserId;
+use domain::{Language, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Role, async_methods, validate};
 use shop_settings::Shop;
@@ -10,7 +10,8 @@ use users_client::{LoginAnswer, Register, UsersClient};
 use super::{Setup, repository};
 use crate::accounts::{DEMO_LOGINS, LOCKED_HASH};
 use crate::demo_admin::revoke_grants;
-use crate::handlers::{close, not_found};
+use crate::erasure::close;
+use crate::handlers::not_found;
 use crate::model::{self, Attempt};
 use crate::repository::{self as accounts, Limit, roles};
 use crate::resets;
@@ -40,7 +41,7 @@ impl SetupApi for Setup {
         let users = &self.users;
         let operation = Operation::new(UsersClient::CREATE_FIRST_ADMIN, caller, None, &input)?;
         let FirstAdmin { token, email, username, password } = input;
-        let account = model::new_account(Register { email, username, password })?;
+        let account = model::new_account(Register { email, username, password, language: None })?;
         let link = token.as_ref().map(token_hash);
         if link.is_none() && !caller.is_admin() {
             return Err(invalid_link());
@@ -102,7 +103,7 @@ impl SetupApi for Setup {
                     // A concurrent removal, which the statement above waited for, may have closed it.
                     if accounts::find(tx, id).await?.is_some() {
                         revoke_grants(tx, id).await?;
-                        close(tx, &caller, id).await?;
+                        close(tx, &caller, id, Language::default()).await?;
                     }
                 }
                 Ok(())

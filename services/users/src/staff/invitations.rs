@@ -150,7 +150,7 @@ impl Users {
         let (invitee, tried) = match account {
             None => {
                 let (email, username) = (invitation.email, input.username.unwrap_or_default());
-                let account = new_account(Register { email, username, password: input.password })?;
+                let account = new_account(Register { email, username, password: input.password, language: None })?;
                 let hash = self.hasher.hash(caller.address, account.password.clone()).await?;
                 (Invitee::New { account, hash }, None)
             }

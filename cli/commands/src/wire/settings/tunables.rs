@@ -179,14 +179,14 @@ impl Tunables {
     /// Returns the configuration of orders.
     pub fn orders(&self, shop: &CurrentShop) -> Result<OrdersConfig, ConfigError> {
         let env = &self.env;
-        let default = OrdersConfig::new(shop.clone());
+        let (default, addresses) = (OrdersConfig::new(shop.clone()), "ORDERS_ADDRESSES_KEPT_DAYS");
         Ok(OrdersConfig {
             shop: default.shop,
             reservation_deadline: seconds(env, "ORDERS_RESERVATION_DEADLINE_S", default.reservation_deadline)?,
             payment_deadline: seconds(env, "ORDERS_PAYMENT_DEADLINE_S", default.payment_deadline)?,
             compensation_delay: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.compensation_delay)?,
             compensation_delay_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.compensation_delay_max)?,
-            addresses_kept_days: whole(env, "ORDERS_ADDRESSES_KEPT_DAYS", default.addresses_kept_days, 1)?,
+            addresses_kept_days: env.get(addresses).map(|_| whole(env, addresses, 1, 1)).transpose()?,
             kept_days: orders_kept_days(env)?,
             watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
             reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,

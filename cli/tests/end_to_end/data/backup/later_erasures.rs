@@ -1,11 +1,11 @@
-//! Data that a command erases after a backup, and consent that an import withdraws.
+//! Data that a command or a customer erases after a backup, and consent that an import withdraws.
 
 use serde_json::json;
 use service::Role;
 use testkit::eventually;
 
 use super::SOON;
-use crate::support::drafts::eur;
+use crate::support::drafts::{address_of, eur};
 use crate::support::imported::import_one;
 use crate::support::{Client, Shop, oracle};
 
@@ -14,7 +14,10 @@ const OLD_ROWS: &str = "INSERT INTO orders.withdrawals (id, name, order_number, 
         VALUES (gen_random_uuid(), 'Wren', '1', 'sender@example.com', false);
     INSERT INTO orders.invoices (id, kind, series, sequence, number, issued_on, order_id, order_number, user_id, buyer_name, currency, net, tax, total, document, has_xml)
         SELECT id, 'invoice', 'OLD', 1, 'OLD-1', '2015-12-31', id, '1', id, 'Wren', 'EUR', 1, 0, 1, '{}', false FROM gen_random_uuid() id";
-const ROWS: [&str; 9] = [
+const ROWS: [&str; 12] = [
+    "users.users u WHERE u::text LIKE '%leaver@example.com%'",
+    "orders.customers WHERE email = 'leaver@example.com'",
+    "orders.orders WHERE customer_note = 'Wren leaves'",
     "orders.withdrawals WHERE name = 'Wren'",
     "orders.invoices WHERE buyer_name = 'Wren'",
     "orders.draft_orders WHERE email = 'wren@example.com'",
@@ -49,6 +52,11 @@ pub async fn create(shop: &Shop, admin: &Client, product: &str) -> String {
     shopper.order_in(&order, &["CONFIRMED"], SOON).await;
     admin.mutate("TagOrders", "", json!({"orderIds": [order], "add": ["Wren"]})).await;
     admin.mutate("RefundPayment", "", json!({"paymentId": order, "amount": eur("1.00"), "reason": "Wren"})).await;
+    let leaver = shop.client().as_guest("leaver@example.com").await;
+    let input = json!({"cartId": leaver.cart_with(product, 1).await, "paymentMethod": "pm_card_chargeDeclined",
+        "shippingAddress": address_of("Wren"), "note": "Wren leaves"});
+    let declined = leaver.mutate("Checkout", "order { id }", input).await;
+    leaver.order_in(declined["order"]["id"].as_str().expect("an id"), &["COMPENSATED"], SOON).await;
     admin.draft(EMAIL, json!({})).await;
     admin.mutate("CreateCustomer", "", json!({"email": "tagged@example.com", "tags": ["Wren"]})).await;
     import_consent(shop, json!(true)).await;
@@ -75,6 +83,10 @@ pub async fn erase(shop: &Shop, admin: &Client, order: &str) {
     let tagged = admin.graphql(r#"{ customers(tag: "Wren") { edges { node { id } } } }"#, json!({})).await;
     admin.mutate("EraseCustomer", "", tagged["customers"]["edges"][0]["node"].clone()).await;
     import_consent(shop, json!(false)).await;
+    let leaver = "SELECT id FROM users.users WHERE email = 'leaver@example.com'";
+    let leaver = shop.database.owner().await.query_one(leaver, &[]).await.expect("a guest").get(0);
+    shop.client().signed_in_as(leaver, Role::User).mutate("DeleteAccount", "", json!({})).await;
+    wait_for_rows(shop, 0).await;
 }
 
 pub async fn assert_kept(shop: &Shop, order: &str) {

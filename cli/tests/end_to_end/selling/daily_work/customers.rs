@@ -1,6 +1,6 @@
 use serde_json::{Value, json};
 
-use super::{Desk, Processes, SOON, assert_refused, get};
+use super::{Desk, Processes, SOON, assert_refused, get, token_of};
 use crate::support::after_sale::one_unit;
 use crate::support::{Client, oracle};
 
@@ -91,7 +91,7 @@ async fn only_a_verified_address_shows_its_guest_orders() {
         (register(&desk, "ines@example.com", "ines").await, register(&desk, "eva@example.com", "eva").await);
     let list = "guestOrders { edges { node { id token } } }";
     let own = "orders { edges { node { id } } }";
-    let by_phone = desk.admin.complete(&desk.admin.draft("ines@example.com", json!({})).await, "paid").await;
+    let as_guest = desk.admin.complete(&desk.admin.draft("ines@example.com", json!({})).await, "paid").await;
     oracle::holds(&desk.shop, 0, SOON).await;
     for field in [list, own] {
         assert_eq!(get(&ines, field).await["edges"], json!([]));
@@ -105,28 +105,32 @@ async fn only_a_verified_address_shows_its_guest_orders() {
     assert_eq!((&copy["customer"], &copy["guest_orders"]), (&Value::Null, &json!([])));
 
     ines.mutate("RequestEmailVerification", "", json!({})).await;
-    let token = json!({"token": desk.token_in("Confirm your email").await});
+    let token = json!({"token": token_of(&desk.email_to("ines@example.com", "Confirm your email").await)});
     assert_refused(&other, "VerifyEmail", token.clone(), "INVALID_VERIFICATION_TOKEN").await;
     ines.mutate("VerifyEmail", "", token.clone()).await;
     let copy = export().await;
     assert!(copy["customer"]["newsletter_consent_at"].is_string() && !copy.to_string().contains("Rude"), "{copy}");
     assert_eq!(copy["guest_orders"][1]["id"], order);
     let found = get(&ines, list).await["edges"].take();
-    assert_eq!(Vec::from_iter(found.as_array().unwrap().iter().map(|edge| &edge["node"]["id"])), [&by_phone, &order]);
+    assert_eq!(Vec::from_iter(found.as_array().unwrap().iter().map(|edge| &edge["node"]["id"])), [&as_guest, &order]);
     let linked = format!(r#"linkedOrder(id: "{order}", token: {}) {{ status }}"#, found[1]["node"]["token"]);
     assert_eq!(get(&ines, &linked).await["status"], "CONFIRMED");
     let by_phone = desk.admin.complete(&desk.admin.draft("ines@example.com", json!({})).await, "paid").await;
     assert_eq!(get(&ines, own).await["edges"], json!([{"node": {"id": by_phone}}]));
 
-    // The proof and the link do not carry over to another address.
+    // The proof and the link do not carry over to another address, but the guest orders do.
     ines.mutate("UpdateProfile", "", json!({"email": "otto@example.com", "currentPassword": PASSWORD})).await;
-    assert_eq!(get(&ines, list).await["edges"], json!([]));
+    let listed = get(&ines, list).await["edges"].take();
+    assert_eq!(Vec::from_iter(listed.as_array().unwrap().iter().map(|edge| &edge["node"]["id"])), [&as_guest, &order]);
     assert_refused(&ines, "VerifyEmail", token, "INVALID_VERIFICATION_TOKEN").await;
-    // Nor do the guest orders, if staff move the account.
+    // The other address's orders stay with it, if staff move the account.
     let id = desk.list(r#"customers(q: "otto@")"#, "id").await.remove(0);
     let moved =
         desk.admin.mutate("UpdateCustomer", "customer { id }", json!({"id": id, "email": "i@example.com"})).await;
-    assert_eq!(desk.list(&format!("orders(customerId: {})", moved["customer"]["id"]), "id").await, [by_phone]);
+    assert_eq!(
+        desk.list(&format!("orders(customerId: {})", moved["customer"]["id"]), "id").await,
+        [by_phone, as_guest, order]
+    );
     for _ in 0..3 {
         other.mutate("RequestEmailVerification", "", json!({})).await;
     }

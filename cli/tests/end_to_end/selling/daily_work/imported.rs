@@ -30,7 +30,9 @@ async fn own_numbers(shopper: &Client) -> Vec<Value> {
 
 async fn verify(desk: &mut Desk, shopper: &Client) {
     shopper.mutate("RequestEmailVerification", "", json!({})).await;
-    shopper.mutate("VerifyEmail", "", json!({"token": desk.token_in("Confirm your email").await})).await;
+    let address = get(shopper, "me { email }").await["email"].take();
+    let email = desk.email_to(address.as_str().expect("an address"), "Confirm your email").await;
+    shopper.mutate("VerifyEmail", "", json!({"token": super::token_of(&email)})).await;
 }
 
 #[tokio::test]

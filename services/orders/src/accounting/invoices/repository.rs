@@ -64,7 +64,7 @@ database::statements! {
         SELECT ", columns!(), " FROM found
         WHERE issued_on >= $1 AND (issued_on, id) < ($2::date, $3::uuid) ORDER BY issued_on DESC, id DESC LIMIT $4");
     INVOICES_OF_ORDERS = concat!("SELECT ", columns!(), " FROM invoices
-        WHERE order_id = ANY ($1) AND ($2::uuid IS NULL OR user_id = $2) ORDER BY kind <> 'invoice', id");
+        WHERE order_id = ANY ($1) AND ($2::uuid[] IS NULL OR user_id = ANY ($2)) ORDER BY kind <> 'invoice', id");
     FIND_INVOICE = "SELECT order_id, user_id, document, width, height, pixels
         FROM invoices LEFT JOIN invoice_logos ON url = document ->> 'logo' WHERE id = $1";
     FIND_LOGO = "SELECT url FROM invoice_logos WHERE url = $1";
@@ -206,11 +206,11 @@ pub async fn list(db: &Connection, selection: &Selection, rows: i64) -> Result<V
     found.iter().map(summary).collect()
 }
 
-/// Lists the documents of orders, each order's oldest first. If `user` is given, only that user's.
+/// Lists the documents of orders, each order's oldest first. If `user` is given, only those users'.
 pub async fn of_orders(
     db: &Connection,
     ids: &[OrderId],
-    user: Option<UserId>,
+    user: Option<&[UserId]>,
 ) -> Result<Vec<Invoice>, database::Error> {
     db.query(INVOICES_OF_ORDERS, &[&ids, &user]).await?.iter().map(summary).collect()
 }

@@ -15,7 +15,7 @@ use crate::record::prices::OrderDetails;
 
 database::statements! {
     EDITS_OF_ORDERS = "SELECT edit FROM order_edits e WHERE order_id = ANY ($1)
-        AND ($2::uuid IS NULL OR (SELECT user_id FROM orders WHERE id = e.order_id) = $2) ORDER BY order_id, id";
+        AND ($2::uuid[] IS NULL OR (SELECT user_id FROM orders WHERE id = e.order_id) = ANY ($2)) ORDER BY order_id, id";
     INSERT_EDIT = "WITH marked AS (UPDATE orders SET edited = true WHERE id = $2)
         INSERT INTO order_edits (id, order_id, edit) VALUES ($1, $2, $3)";
     PRICE_DETAILS = "SELECT coalesce(price_details, '{}') FROM orders WHERE id = $1 AND priced_subtotal = subtotal";
@@ -57,7 +57,7 @@ database::statements! {
 }
 
 /// Lists the edits of these orders, each order's oldest first. With an `owner`, omits other users' orders.
-pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) -> Result<Vec<OrderEdit>, Error> {
+pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<&[UserId]>) -> Result<Vec<OrderEdit>, Error> {
     let rows = db.query(EDITS_OF_ORDERS, &[&ids, &owner]).await?;
     rows.iter().map(|row| Ok(row.try_get::<_, Json<OrderEdit>>("edit")?.0)).collect()
 }

@@ -16,18 +16,18 @@ database::statements! {
     /// One row per item of each fulfilment.
     FULFILLMENTS = "SELECT f.id, f.order_id, f.number, f.tracking, f.created_at, f.cancelled_at, i.id AS line, p.product_id,
                i.name, i.sku, p.quantity, o.currency, CASE WHEN f.cancelled_at IS NULL THEN f.amount_to_collect END AS amount_to_collect,
-               CASE WHEN $2::uuid IS NULL THEN f.location_id END AS location_id, l.delivery_status, l.delivery_status_at
+               CASE WHEN $2::uuid[] IS NULL THEN f.location_id END AS location_id, l.delivery_status, l.delivery_status_at
         FROM orders o JOIN fulfillments f ON f.order_id = o.id
             LEFT JOIN labels l ON l.fulfillment_id = f.id
             JOIN fulfillment_items p ON p.fulfillment_id = f.id
             JOIN order_items i ON i.order_id = o.id AND coalesce(i.line_key, i.product_id) = p.product_id
-        WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)
+        WHERE o.id = ANY ($1) AND ($2::uuid[] IS NULL OR o.user_id = ANY ($2))
         UNION ALL
         SELECT o.id, o.id, (SELECT count(*)::int + 1 FROM fulfillments WHERE order_id = o.id),
                (SELECT tracking FROM parcels WHERE order_id = o.id), coalesce(o.shipped_at, o.updated_at), NULL, i.id, coalesce(i.line_key, i.product_id), i.name, i.sku, i.quantity - i.cancelled,
                o.currency, NULL, NULL, NULL, NULL
         FROM orders o JOIN order_items i ON i.order_id = o.id
-        WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) AND o.status IN ('SHIPPED', 'DELIVERED')
+        WHERE o.id = ANY ($1) AND ($2::uuid[] IS NULL OR o.user_id = ANY ($2)) AND o.status IN ('SHIPPED', 'DELIVERED')
           AND NOT o.has_parcels AND i.quantity > i.cancelled
           AND NOT EXISTS (SELECT FROM fulfillments WHERE id = o.id)
         ORDER BY order_id, number, line";
@@ -57,8 +57,8 @@ database::statements! {
         UPDATE orders SET version = version + 1, updated_at = now() WHERE id = $1::uuid";
 }
 
-/// Lists the fulfilments of these orders, each order's oldest first. If `user` is given, only of that user's orders.
-pub async fn of_orders(db: &Connection, ids: &[OrderId], user: Option<UserId>) -> Result<Vec<Fulfillment>, Error> {
+/// Lists the fulfilments of these orders, each order's oldest first. If `user` is given, only of those users' orders.
+pub async fn of_orders(db: &Connection, ids: &[OrderId], user: Option<&[UserId]>) -> Result<Vec<Fulfillment>, Error> {
     let rows = db.query(FULFILLMENTS, &[&ids, &user]).await?;
     let id = |row: &Row| row.get::<_, FulfillmentId>("id");
     rows.chunk_by(|a, b| id(a) == id(b)).map(fulfillment).collect()

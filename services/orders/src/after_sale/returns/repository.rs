@@ -45,7 +45,7 @@ database::statements! {
                 AND i.price_details ->> 'tax_class' IS DISTINCT FROM $3 AND i.in_return + i.returned + i.credited <
                     CASE WHEN o.status IN ('SHIPPED', 'DELIVERED') THEN i.quantity - i.cancelled ELSE i.shipped END)
                 AS has_units
-        FROM orders o WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)";
+        FROM orders o WHERE o.id = ANY ($1) AND ($2::uuid[] IS NULL OR o.user_id = ANY ($2))";
     SAVE_RETURN: NamedSql = "WITH saved AS (
             INSERT INTO returns (id, order_id, number, status, reason, comment, staff_message, withdrawal_id, created_at,
                                  updated_at)
@@ -115,7 +115,7 @@ pub async fn of_orders(
     db: &Connection,
     shop: &Shop,
     ids: &[OrderId],
-    owner: Option<UserId>,
+    owner: Option<&[UserId]>,
 ) -> Result<Vec<OrderReturns>, Error> {
     let orders = db.query(RETURN_ELIGIBILITY, &[&ids, &owner, &domain::GIFT_CARD_TAX_CLASS]).await?;
     let ids: Vec<OrderId> = orders.iter().map(|order| order.get("id")).collect();

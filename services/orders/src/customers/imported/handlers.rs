@@ -36,7 +36,7 @@ impl ImportedApi for Customers {
     async fn own_imported_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<ImportedOrder>, Error> {
         let (reader, after, rows) = (caller.user()?.user_id, page.after()?, page.rows()?);
         let mut orders = match self.user(reader).await? {
-            Some(reader) => reads::own(&self.database().read().await?, &reader, after, rows).await?,
+            Some(reader) => reads::own(&self.read_fresh().await?, &reader, after, rows).await?,
             None => Vec::new(),
         };
         for order in &mut orders {

@@ -25,30 +25,46 @@ database::statements! {
     TAKE_CHANGES = "DELETE FROM customer_changes WHERE id = ANY ($1) RETURNING user_id";
     LINKS = "SELECT user_id, customer_id, (SELECT email FROM customers WHERE id = customer_id) AS email
         FROM customer_users WHERE user_id = ANY ($1)";
-    /// The record of a user, if it is only theirs.
-    OWN_RECORD = "SELECT id FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)
-        AND NOT created_by_staff AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 1";
+    /// The record of a user, and whether only they and their guests are in it.
+    RECORD_OF_USER = "SELECT id, email, NOT created_by_staff AND (
+            SELECT count(*) FROM customer_users WHERE customer_id = customers.id AND coalesce(account_id, user_id) <> $1 AND user_id <> $1) = 0 AS is_own
+        FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)";
+    /// Ties a record to its account. Its other users are queued, so that any who are not the account's move back.
+    CLAIM_RECORD = "WITH claimed AS (UPDATE customers SET created_by_staff = false WHERE id = $1)
+        INSERT INTO customer_changes (user_id)
+        SELECT user_id FROM customer_users WHERE customer_id = $1 AND coalesce(account_id, user_id) <> $2";
+    MOVE_GUESTS = "UPDATE customer_users SET customer_id = (SELECT customer_id FROM customer_users WHERE user_id = $2)
+        WHERE customer_id = $1 AND account_id = $2";
+    /// A closed account that had verified the record's address also ends the consent of the record.
+    MARK_ERASURES = "WITH marked AS (
+            UPDATE customer_users SET erasure_requested_at = at
+            FROM unnest($1::uuid[], $2::timestamptz[], $3::boolean[]) AS closed (id, at, is_verified)
+            WHERE user_id = id AND erasure_requested_at IS NULL RETURNING customer_id, at, is_verified)
+        UPDATE customers SET consent = false, consent_set_at = greatest(consent_set_at, at)
+        FROM marked WHERE id = customer_id AND is_verified";
     /// The hashes stay for a week, so that closing an account does not reset the limits on a stranger's address.
     FORGET_REMINDERS = "WITH erased AS (
             UPDATE reminders SET user_id = NULL, email = NULL, items = '{}', stopped = 'not_sent', expires_at = now() + interval '7 days'
             WHERE user_id = ANY ($1) RETURNING id)
         INSERT INTO erased_rows TABLE erased ON CONFLICT DO NOTHING";
-    UNLINK = "DELETE FROM customer_users WHERE user_id = ANY ($1)";
+    UNLINK = "DELETE FROM customer_users WHERE user_id = ANY ($1) RETURNING customer_id";
     BUYERS = "SELECT id FROM unnest($1::uuid[]) AS users (id)
         WHERE (SELECT count(*) FROM orders WHERE user_id = users.id) > 0";
     ADD_CUSTOMERS = "INSERT INTO customers AS known (id, email, created_at)
         SELECT DISTINCT ON (lower(email COLLATE \"C\")) * FROM unnest($1::uuid[], $2::text[], $3::timestamptz[]) AS new (id, email, at)
         ORDER BY lower(email COLLATE \"C\"), at
         ON CONFLICT (lower(email COLLATE \"C\")) DO UPDATE SET created_at = excluded.created_at WHERE excluded.created_at < known.created_at";
-    /// The name outlives the addresses of the user's orders.
-    LINK = "INSERT INTO customer_users AS known (user_id, customer_id, username, name)
+    /// The name outlives the addresses of the user's orders, and the consent the orders themselves.
+    LINK = "INSERT INTO customer_users AS known (user_id, customer_id, username, account_id, consent_at, name)
         SELECT u.id, (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(u.email COLLATE \"C\")), u.username,
+               u.account_id, (SELECT max(newsletter_consent_at) FROM orders WHERE user_id = u.id),
                (SELECT coalesce(billing_address, shipping_address) ->> 'full_name'
                 FROM (SELECT id, billing_address, shipping_address FROM orders WHERE user_id = u.id OFFSET 0) AS own
                 WHERE shipping_address IS NOT NULL ORDER BY id LIMIT 1)
-        FROM unnest($1::uuid[], $2::text[], $3::text[]) AS u (id, email, username)
+        FROM unnest($1::uuid[], $2::text[], $3::text[], $4::uuid[]) AS u (id, email, username, account_id)
         ON CONFLICT (user_id) DO UPDATE
-        SET customer_id = excluded.customer_id, username = excluded.username, name = coalesce(excluded.name, known.name)
+        SET customer_id = excluded.customer_id, username = excluded.username, name = coalesce(excluded.name, known.name),
+            account_id = excluded.account_id, consent_at = greatest(excluded.consent_at, known.consent_at)
         RETURNING customer_id";
     DELETE_UNUSED = "DELETE FROM customers WHERE id = ANY ($1) AND NOT created_by_staff
         AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 0";
@@ -64,7 +80,7 @@ database::statements! {
             (order_count, spent, recent_orders, consent_at) = (
                 WITH placed AS (
                     SELECT o.* FROM customer_users u, LATERAL (
-                        SELECT id, currency, newsletter_consent_at, status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AS is_sold,
+                        SELECT id, currency, status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AS is_sold,
                                total - coalesce(balance_due, 0) - CASE WHEN refunds_revision = 0 THEN 0 ELSE (
                                    SELECT coalesce(sum(CASE status WHEN 'succeeded' THEN amount WHEN 'pending' THEN offset_amount END), 0)
                                    FROM order_refunds WHERE order_id = orders.id) END AS net
@@ -74,16 +90,16 @@ database::statements! {
                     SELECT t.* FROM customer_users u, LATERAL (
                         SELECT currency, sold, net FROM imported_totals WHERE user_id = u.user_id AND sold > 0 OFFSET 0) AS t
                     WHERE u.customer_id = c.id),
+                consents AS (
+                    SELECT max(u.consent_at) AS at_checkout, max((SELECT consent_at FROM imported_buyers WHERE user_id = u.user_id)) AS at_import
+                    FROM customer_users u WHERE u.customer_id = c.id AND erasure_requested_at IS NULL),
                 amounts AS (SELECT currency, net FROM placed WHERE is_sold UNION ALL SELECT currency, net FROM imported)
                 SELECT count(*) FILTER (WHERE is_sold) + (SELECT coalesce(sum(sold), 0) FROM imported),
                        (SELECT coalesce(jsonb_object_agg(currency, net), '{}')
                         FROM (SELECT currency, sum(net) AS net FROM amounts GROUP BY currency) AS sums),
                        ARRAY(SELECT id FROM placed WHERE is_sold ORDER BY id DESC LIMIT 10),
-                       CASE WHEN max(newsletter_consent_at) > coalesce(c.consent_set_at, '-infinity') THEN max(newsletter_consent_at)
-                            WHEN c.consent THEN c.consent_set_at
-                            WHEN c.consent IS NULL THEN (
-                                SELECT max((SELECT consent_at FROM imported_buyers WHERE user_id = u.user_id))
-                                FROM customer_users u WHERE u.customer_id = c.id) END
+                       (SELECT CASE WHEN at_checkout > coalesce(c.consent_set_at, '-infinity') THEN at_checkout
+                                    WHEN c.consent THEN c.consent_set_at WHEN c.consent IS NULL THEN at_import END FROM consents)
                 FROM placed)
         WHERE id = ANY ($1)";
     IS_SUBSCRIBED = "SELECT FROM customers WHERE lower(email COLLATE \"C\") = lower($1 COLLATE \"C\") AND consent_at IS NOT NULL";
@@ -146,51 +162,88 @@ pub async fn next_batch(db: &Connection) -> Result<Batch, Error> {
     })
 }
 
-/// Applies a batch. `users` are its open users, read after the batch.
-pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Result<(), Error> {
+/// Applies a batch. `users` are those of its users who are not erased, read after the batch. Returns whether it has
+/// queued further users.
+pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Result<bool, Error> {
     lock(tx).await?;
     // A process that has applied a later state of a user has also taken that user's changes of this batch.
     let taken: HashSet<UserId> =
         tx.query(TAKE_CHANGES, &[&batch.changes]).await?.iter().map(|row| row.get(0)).collect();
     users.retain(|user| taken.contains(&user.id));
     let ids = Vec::from_iter(taken);
-    let open: HashMap<UserId, &User> = users.iter().map(|user| (user.id, user)).collect();
-    let mut buyers: HashSet<UserId> = tx.query(BUYERS, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
-    let (mut changed, mut closed) = (Vec::<CustomerId>::new(), Vec::new());
-    for row in tx.query(LINKS, &[&ids]).await? {
-        let id: UserId = row.get("user_id");
-        changed.push(row.get("customer_id"));
-        buyers.insert(id);
-        match open.get(&id) {
-            None if imported::is_without_user(id) => {}
-            None => closed.push(id),
-            Some(user) if user.email.eq_ignore_ascii_case(row.get("email")) => {}
-            Some(user) => changed.extend(follow_user(tx, user, row.get("customer_id")).await?),
+    let buyers: HashSet<UserId> = tx.query(BUYERS, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
+    let links = tx.query(LINKS, &[&ids]).await?;
+    let mut changed: Vec<CustomerId> = links.iter().map(|row| row.get("customer_id")).collect();
+    let addresses: HashMap<UserId, &str> = links.iter().map(|row| (row.get("user_id"), row.get("email"))).collect();
+
+    let known: HashMap<UserId, &User> = users.iter().map(|user| (user.id, user)).collect();
+    let is_erased = |id: &&UserId| !known.contains_key(*id) && !imported::is_without_user(**id);
+    tx.execute(UNLINK, &[&Vec::from_iter(addresses.keys().filter(is_erased).copied())]).await?;
+    let closed = Vec::from_iter(ids.iter().copied().filter(|id| known.get(id).is_none_or(|user| user.is_closed())));
+    if !closed.is_empty() {
+        tx.execute(FORGET_REMINDERS, &[&closed]).await?;
+    }
+
+    let is_linked = |user: &User| buyers.contains(&user.id) || addresses.contains_key(&user.id);
+    users.retain(|user| is_linked(user) || !(user.is_guest || is_staff(user)));
+    // Accounts move before the guests who follow them.
+    users.sort_by_key(|user| user.is_guest);
+    let mut has_queued = false;
+    for user in &mut users {
+        user.email = record_address(tx, user).await?;
+        if addresses.get(&user.id).is_some_and(|address| !address.eq_ignore_ascii_case(&user.email)) {
+            has_queued |= follow_user(tx, user, &mut changed).await?;
         }
     }
-    tx.execute(UNLINK, &[&closed]).await?;
-    let gone: Vec<UserId> = ids.iter().copied().filter(|id| !open.contains_key(id)).collect();
-    if !gone.is_empty() {
-        tx.execute(FORGET_REMINDERS, &[&gone]).await?;
-    }
-    users.retain(|user| buyers.contains(&user.id) || !(user.is_guest || is_staff(user)));
     changed.extend(link(tx, &users).await?);
+    users.retain(User::is_closed);
+    if !users.is_empty() {
+        let mark = Command::new(MARK_ERASURES)
+            .column(&users, |user| user.id)
+            .column(&users, |user| user.ties.erasure_requested_at)
+            .column(&users, |user| user.email_verified);
+        tx.run(&mark).await?;
+    }
     tx.execute(DELETE_UNUSED, &[&changed]).await?;
-    refresh(tx, &changed).await
+    refresh(tx, &changed).await?;
+    Ok(has_queued)
 }
 
-/// Moves a user to their new address. A record that is only theirs goes with them, with what staff entered. Their
-/// newsletter consent does not, since nobody has confirmed it for that address.
-async fn follow_user(tx: &Transaction, user: &User, from: CustomerId) -> Result<Vec<CustomerId>, Error> {
+/// Returns the address of the record in which a user belongs: that of their account's record, or else their own. The id
+/// is the placeholder for a missing address.
+async fn record_address(tx: &Transaction, user: &User) -> Result<String, Error> {
+    Ok(match &user.ties.account {
+        Some(account) => {
+            let linked = tx.query_opt(LINKS, &[&[account.id].as_slice()]).await?;
+            linked.map_or_else(|| account.email.clone(), |row| row.get("email"))
+        }
+        None if user.email.is_empty() => user.id.to_string(),
+        None => user.email.clone(),
+    })
+}
+
+/// Moves a user and their guests to a new address. The record goes with them, with what staff entered, if it is only
+/// theirs or they had verified its address. Their newsletter consent does not, since nobody has confirmed it for the new
+/// one. Returns whether it has queued further users.
+async fn follow_user(tx: &Transaction, user: &User, changed: &mut Vec<CustomerId>) -> Result<bool, Error> {
+    let record = tx.query_one(RECORD_OF_USER, &[&user.id]).await?;
+    let (from, address): (CustomerId, &str) = (record.get("id"), record.get("email"));
+    if address.eq_ignore_ascii_case(&user.email) {
+        return Ok(false);
+    }
     let has_own_consent = is_subscribed(tx, &user.email).await?;
-    if let Some(row) = tx.query_opt(OWN_RECORD, &[&user.id]).await? {
-        change_email(tx, row.get("id"), &user.email).await?;
+    let was_verified = user.ties.former_emails.iter().any(|former| former.eq_ignore_ascii_case(address));
+    let has_queued = was_verified && tx.execute(CLAIM_RECORD, &[&from, &user.id]).await? > 0;
+    if was_verified || record.get("is_own") {
+        change_email(tx, from, &user.email).await?;
     }
     let linked = link(tx, std::slice::from_ref(user)).await?;
+    tx.execute(MOVE_GUESTS, &[&from, &user.id]).await?;
     if !has_own_consent {
         tx.execute(END_CONSENT, &[&linked, &Some(user.updated_at), &user.is_guest.then_some(from)]).await?;
     }
-    Ok(linked)
+    changed.extend(linked.into_iter().chain([from]));
+    Ok(has_queued)
 }
 
 /// Like [`change_email`], without taking the newsletter consent along.
@@ -217,7 +270,8 @@ async fn link(tx: &Transaction, users: &[User]) -> Result<Vec<CustomerId>, Error
     let link = Command::new(LINK)
         .column(users, |user| user.id)
         .column(users, |user| &user.email)
-        .column(users, |user| (!user.is_guest).then_some(&user.username));
+        .column(users, |user| (!user.is_guest).then_some(&user.username))
+        .column(users, |user| user.ties.account.as_ref().map(|account| account.id));
     Ok(tx.all(&[add, link]).await?[1].iter().map(|row| row.get("customer_id")).collect())
 }
 
@@ -230,6 +284,13 @@ pub async fn change_email(tx: &Transaction, id: CustomerId, email: &str) -> Resu
     tx.execute(MOVE_USERS, &[&id, &other]).await?;
     tx.execute(MERGE, &[&id, &other]).await?;
     Ok(other)
+}
+
+/// Takes users out of their records. A record that has no other is deleted, unless staff created it.
+pub async fn unlink(tx: &Transaction, users: &[UserId]) -> Result<(), Error> {
+    let changed = Vec::from_iter(tx.query(UNLINK, &[&users]).await?.iter().map(|row| row.get::<_, CustomerId>(0)));
+    tx.execute(DELETE_UNUSED, &[&changed]).await?;
+    refresh(tx, &changed).await
 }
 
 /// Computes the derived columns of these records.

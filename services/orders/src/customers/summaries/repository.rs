@@ -22,15 +22,15 @@ database::statements! {
         RETURNING order_id, (SELECT saga_correlation_id FROM orders WHERE id = order_id) AS correlation_id";
 }
 
-/// Loads the summaries of the orders that exist. If `owner` is given, only of that user's.
-pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) -> Result<Vec<OrderSummary>, Error> {
+/// Loads the summaries of the orders that exist. If `owner` is given, only of those users'.
+pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<&[UserId]>) -> Result<Vec<OrderSummary>, Error> {
     let summary = |row: &Row| OrderSummary {
         order_id: row.get("id"),
         payment_status: variant(row, "payment_status"),
         tags: row.get("tags"),
         customer: row.get::<_, Option<Json<_>>>("customer").map(|Json(customer)| customer),
     };
-    let is_visible = |row: &&Row| owner.is_none_or(|owner| owner == row.get::<_, UserId>("user_id"));
+    let is_visible = |row: &&Row| owner.is_none_or(|owner| owner.contains(&row.get("user_id")));
     Ok(db.query_by_keys(SUMMARIES, ids).await?.iter().filter(is_visible).map(summary).collect())
 }
 

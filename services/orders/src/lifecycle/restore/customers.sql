@@ -16,6 +16,8 @@ WITH erased AS (
     RETURNING id, lower(email) AS email),
 addresses AS (SELECT email FROM erased),
 buyers AS (SELECT user_id FROM customer_users WHERE customer_id IN (SELECT id FROM erased)),
+-- Those who were not erased with the record get a new one.
+queued AS (INSERT INTO customer_changes (user_id) TABLE buyers),
 drafts AS (
     DELETE FROM draft_orders WHERE lower(email) IN (TABLE addresses UNION SELECT user_id::text FROM buyers)
         OR order_id IN (SELECT id FROM orders JOIN buyers USING (user_id))),

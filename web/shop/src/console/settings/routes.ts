@@ -57,7 +57,7 @@ export const settingsRoutes: RouteRecordRaw[] = [
     path: 'settings/privacy',
     name: 'console-settings-privacy',
     component: () => import('../privacy/PrivacyPage.vue'),
-    meta: { title: 'consolePrivacy.title', permission: 'SETTINGS_WRITE', help: 'merchants/customers' },
+    meta: { title: 'consolePrivacy.title', permission: 'SETTINGS_WRITE', help: 'merchants/customers#how-long-data-is-kept' },
   },
   {
     path: 'staff',

@@ -10,6 +10,7 @@ use users_client::User;
 use uuid::Uuid;
 
 use crate::customers::imported::tidy::FIRST_YEAR;
+use crate::customers::repository::guests_of_reader;
 use crate::customers::repository::{id_of_address, users};
 use crate::record::model::start_of;
 use crate::record::repository::listing::{Listing, Words};
@@ -27,16 +28,14 @@ database::statements! {
     IMPORTED_ORDERS = "SELECT id, source, record, (SELECT customer_id FROM customer_users WHERE user_id = o.user_id)
         FROM imported_orders o WHERE id = ANY ($1) ORDER BY id DESC";
     WITH_OLD_NUMBER = "SELECT id FROM imported_orders WHERE number_key = ltrim(fold_text($1), '#')";
-    /// `$2` is the reader's verified address. WooCommerce verifies none, so its password opens only the orders that the
-    /// account placed, even if the reader then verifies another address.
-    OWN_IMPORTED = "SELECT id FROM (
-            SELECT $1::uuid AS user_id UNION SELECT user_id FROM customer_users WHERE username IS NULL
-               AND customer_id = (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\"))) AS u,
+    /// WooCommerce verifies no address, so its password opens only the orders that the account placed, even if the reader
+    /// then verifies another address.
+    OWN_IMPORTED = concat!("SELECT id FROM (SELECT $1::uuid AS user_id UNION ALL ", guests_of_reader!(), ") AS u,
             LATERAL (SELECT id, source, account, record FROM imported_orders WHERE user_id = u.user_id OFFSET 0) AS o
-        WHERE ($3::uuid IS NULL OR id < $3)
+        WHERE ($4::uuid IS NULL OR id < $4)
           AND (u.user_id <> $1 OR account = (SELECT account FROM imported_buyers WHERE user_id = $1)
-               OR $2 IS NOT NULL AND source = 'shopify' OR lower(record ->> 'email' COLLATE \"C\") = lower($2 COLLATE \"C\"))
-        ORDER BY id DESC LIMIT $4";
+               OR $3 AND source = 'shopify' OR lower(record ->> 'email' COLLATE \"C\") = ANY ($6::text[]))
+        ORDER BY id DESC LIMIT $5");
     /// `$4` are the instants at which the months `$3` start, because the server may not know the shop's time zone.
     IMPORTED_SALES = "SELECT ($3::date[])[width_bucket(placed_at, $4::timestamptz[])] AS month,
             currency, count(*) AS orders, sum(total) AS total,
@@ -85,8 +84,10 @@ pub async fn own(
     after: Option<ImportedOrderId>,
     rows: i64,
 ) -> Result<Vec<ImportedOrder>, Error> {
-    let verified = reader.email_verified.then_some(&reader.email);
-    by_ids(db, &ids(&db.query(OWN_IMPORTED, &[&reader.id, &verified, &after, &rows]).await?)).await
+    let User { id, email, email_verified, ties, .. } = reader;
+    let proven =
+        Vec::from_iter(ties.former_emails.iter().chain(email_verified.then_some(email)).map(|it| it.to_lowercase()));
+    by_ids(db, &ids(&db.query(OWN_IMPORTED, &[id, email, email_verified, &after, &rows, &proven]).await?)).await
 }
 
 /// Reads orders, newest first.
