@@ -7,6 +7,8 @@ const UUID_V7: &str = "ffffffff-ffff-7fff-ffff-ffffffffffff";
 /// A UUIDv7 without hyphens. Only the prefix of an app's payment method tells it from a hash.
 const COMPACT_UUID_V7: &str = "ffffffffffff7fffffffffffffffffff";
 const APP_METHOD: &str = "app_";
+/// The built-in staff roles have the same ids in every shop, and migrations find them by those.
+const BUILT_IN_ROLE: &str = "019b5a00-0000-7000-8000-";
 const TIMESTAMP: &str = "9999-99-99_99:99:99";
 const DATE: &str = "9999-99-99";
 
@@ -29,7 +31,7 @@ pub fn shift(text: &str, from: NaiveDateTime, to: NaiveDateTime, ids: Ids) -> St
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         // Each replacement is as long as the text that it replaces.
-        let replacement = if ids == Ids::Shifted && starts_with(rest, UUID_V7) {
+        let replacement = if ids == Ids::Shifted && starts_with(rest, UUID_V7) && !rest.starts_with(BUILT_IN_ROLE) {
             let digits = later(&rest[..13].replace('-', ""));
             format!("{}-{}{}", &digits[..8], &digits[8..], &rest[13..UUID_V7.len()])
         } else if ids == Ids::Shifted && shifted.ends_with(APP_METHOD) && starts_with(rest, COMPACT_UUID_V7) {
@@ -68,6 +70,7 @@ fn timestamps_dates_and_time_ordered_ids_move_together() {
         ("2026-12-31T22:59:58Z, ü, 2026-12-31", "2027-01-01T00:59:58Z, ü, 2027-01-01"),
         ("01900000-0000-7abc-8def-0123456789ab", "0190006d-dd00-7abc-8def-0123456789ab"),
         ("app_0190000000007abc8def0123456789ab", "app_0190006ddd007abc8def0123456789ab"),
+        ("019b5a00-0000-7000-8000-000000000001", "019b5a00-0000-7000-8000-000000000001"),
         ("01900000-0000-4abc-8def-0123456789ab", "01900000-0000-4abc-8def-0123456789ab"),
     ] {
         assert_eq!(shift(text, from, to, Ids::Shifted), expected);
