@@ -42,8 +42,7 @@ pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
 
 /// Names the polls that keep failing, if any do.
 pub async fn failing_polls(payments: &Payments) -> Result<Option<String>, database::Error> {
-    let accounts = Vec::from_iter(payments.worker.providers().all().filter_map(|it| Some(it.polling()?.account)));
-    let names = repository::failing(&payments.database, &accounts).await?;
+    let names = repository::failing(&payments.database, &payments.worker.providers()).await?;
     Ok(names.map(|names| format!("cannot read: {names}")))
 }
 

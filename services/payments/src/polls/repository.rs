@@ -9,7 +9,7 @@ use domain::{Currency, OrderId, PaymentId};
 use uuid::{Builder, Uuid};
 
 use super::HISTORY;
-use crate::provider::Poll;
+use crate::provider::{Poll, Providers};
 use crate::repository::StoreError;
 
 /// The failures in a row after which a poll is a problem, and is no longer retried every minute.
@@ -27,7 +27,7 @@ database::statements! {
     POLL_FAILED = "UPDATE provider_polls SET last_payment = $4, failures = failures + 1
          WHERE provider = $1 AND account = $2 AND name = $3";
     FAILING_POLLS = "SELECT string_agg(format('%s (%s)', provider, replace(name, '_', ' ')), ', ' ORDER BY provider, name)
-         FROM provider_polls WHERE account = ANY($1) AND failures >= $2";
+         FROM provider_polls WHERE provider = ANY($1) AND account = ANY($2) AND failures >= $3";
     FIRST_POLL = "SELECT min(created_at) FROM provider_polls WHERE provider = $1";
     PAID_SINCE = "SELECT id FROM payments WHERE id > $2 AND provider = $1 AND captured > 0 ORDER BY id DESC LIMIT 1";
     REFUND_REFERENCES = "SELECT payment_id, provider_ref FROM refunds WHERE payment_id = ANY($1) AND provider_ref IS NOT NULL";
@@ -98,9 +98,11 @@ pub(super) async fn save_failure(database: &Database, key: &Key<'_>, cursor: &Cu
     db.execute(POLL_FAILED, &[&key.provider, &key.account, &name, &cursor.last_payment]).await.map(drop)
 }
 
-/// Names the polls of these accounts that are a problem.
-pub(super) async fn failing(database: &Database, accounts: &[String]) -> Result<Option<String>, Error> {
-    Ok(database.read().await?.query_one(FAILING_POLLS, &[&accounts, &PROBLEM_FAILURES]).await?.get(0))
+/// Names the polls that are a problem, of these providers with their current credentials.
+pub(super) async fn failing(database: &Database, providers: &Providers) -> Result<Option<String>, Error> {
+    let (names, accounts) =
+        (providers.names(), Vec::from_iter(providers.all().filter_map(|it| Some(it.polling()?.account))));
+    Ok(database.read().await?.query_one(FAILING_POLLS, &[&names, &accounts, &PROBLEM_FAILURES]).await?.get(0))
 }
 
 /// Returns when the shop first polled a provider, with any credentials.
