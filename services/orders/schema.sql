@@ -62,6 +62,12 @@ CREATE TABLE customer_users (
     username text,
     -- from the first order that has an address
     name text,
+    -- the account that a guest has joined
+    account_id uuid,
+    -- the latest newsletter consent at checkout, which outlives its order
+    consent_at timestamp with time zone,
+    -- the user is closed, and their orders wait for erasure
+    erasure_requested_at timestamp with time zone,
     CONSTRAINT customer_users_pkey PRIMARY KEY (user_id),
     CONSTRAINT customer_users_customer_id_fkey FOREIGN KEY (customer_id) REFERENCES customers(id) ON DELETE CASCADE
 );
@@ -1006,6 +1012,12 @@ CREATE TABLE restock_locations (
 CREATE CONSTRAINT TRIGGER locations_record_moves AFTER INSERT OR UPDATE OF quantity ON restock_locations DEFERRABLE INITIALLY DEFERRED
     FOR EACH ROW
     EXECUTE FUNCTION locate_restock_moves();
+
+-- When a shop that already had customers got the retention period; empty in any other
+CREATE TABLE retention_start (
+    upgraded_at timestamp with time zone NOT NULL,
+    CONSTRAINT retention_start_pkey PRIMARY KEY (upgraded_at)
+);
 
 CREATE TABLE return_items (
     return_id uuid NOT NULL,

@@ -411,6 +411,22 @@ CREATE TABLE paypal_orders (
     CONSTRAINT paypal_orders_state_check CHECK (state = ANY (ARRAY['open'::text, 'capturing'::text, 'voided'::text, 'declined'::text, 'unavailable'::text]))
 );
 
+-- The cursors of the polls for refunds and disputes
+CREATE TABLE provider_polls (
+    provider text NOT NULL,
+    -- A hash of the credentials, so that other ones start from the beginning
+    account text NOT NULL,
+    name text NOT NULL,
+    read_until timestamp with time zone NOT NULL,
+    -- Where a pass over payments continues; null between two passes
+    last_payment uuid,
+    -- Failed attempts since the last success
+    failures integer NOT NULL DEFAULT 0,
+    polled_at timestamp with time zone NOT NULL DEFAULT now(),
+    created_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT provider_polls_pkey PRIMARY KEY (provider, account, name)
+);
+
 -- id is the provider's idempotency key of the refund
 CREATE TABLE refunds (
     id uuid NOT NULL,
@@ -444,8 +460,13 @@ CREATE TABLE refunds (
     CONSTRAINT refunds_origin_check CHECK (origin = ANY (ARRAY['shop'::text, 'provider'::text, 'dispute'::text])),
     CONSTRAINT refunds_status_check CHECK (status = ANY (ARRAY['pending'::text, 'succeeded'::text, 'failed'::text]))
 );
+CREATE INDEX refunds_at_provider ON refunds (created_at) WHERE origin = 'provider'::text;
 CREATE INDEX refunds_due ON refunds (next_attempt_at) WHERE status = 'pending'::text;
 CREATE INDEX refunds_payment ON refunds (payment_id);
+-- Last defined in migration 0035_provider_polls
+CREATE TRIGGER refunds_revise_disputes AFTER INSERT OR UPDATE OF status ON refunds
+    FOR EACH ROW WHEN (new.origin = 'provider'::text)
+    EXECUTE FUNCTION revise_disputes();
 
 -- Providers that refuse the shop's key, wherever it is configured
 CREATE TABLE refused_keys (
@@ -554,6 +575,14 @@ CREATE TABLE test_provider_refunds (
     CONSTRAINT test_provider_refunds_amount_check CHECK (amount > 0::numeric)
 );
 CREATE INDEX test_provider_refunds_charge ON test_provider_refunds (charge_key);
+
+-- The orders service's last list of orders that have yet to ship
+CREATE TABLE unshipped_orders (
+    singleton boolean NOT NULL DEFAULT true,
+    order_ids uuid[] NOT NULL,
+    CONSTRAINT unshipped_orders_pkey PRIMARY KEY (singleton),
+    CONSTRAINT unshipped_orders_singleton_check CHECK (singleton)
+);
 
 -- The name of the app behind a payment method or provider; null for any other
 -- Last defined in migration 0024_app_payments

@@ -510,7 +510,7 @@ CREATE TABLE operator_acts (
     -- the saga that the subject is part of, if it is part of one
     correlation_id uuid,
     CONSTRAINT operator_acts_pkey PRIMARY KEY (id),
-    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'redirect.create'::text, 'redirect.delete'::text, 'price_list.create'::text, 'price_list.update'::text, 'price_list.delete'::text, 'customer_group.create'::text, 'customer_group.update'::text, 'customer_group.delete'::text, 'customer_group.assign'::text, 'review.publish'::text, 'review.reject'::text, 'review.reply'::text, 'review.erase'::text])) NOT VALID,
+    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'redirect.create'::text, 'redirect.delete'::text, 'price_list.create'::text, 'price_list.update'::text, 'price_list.delete'::text, 'customer_group.create'::text, 'customer_group.update'::text, 'customer_group.delete'::text, 'customer_group.assign'::text, 'review.publish'::text, 'review.reject'::text, 'review.reply'::text, 'review.erase'::text, 'product.set_price'::text, 'product.set_compare_at_price'::text, 'product.set_surcharge'::text, 'product.delete'::text, 'price_list.set_price'::text])) NOT VALID,
     CONSTRAINT operator_acts_outcome_check CHECK (outcome = ANY (ARRAY['begun'::text, 'done'::text, 'missing'::text]))
 );
 CREATE INDEX operator_acts_event ON operator_acts (event_id);

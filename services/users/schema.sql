@@ -15,6 +15,8 @@ CREATE TABLE api_keys (
     created_by uuid NOT NULL,
     last_used_at timestamp with time zone,
     revoked_at timestamp with time zone,
+    -- Whether the key was created while ORDERS_READ included REPORTS_READ
+    predates_reports boolean NOT NULL DEFAULT true,
     CONSTRAINT api_keys_pkey PRIMARY KEY (id),
     CONSTRAINT api_keys_secret_hash_key UNIQUE (secret_hash),
     CONSTRAINT api_keys_has_permission CHECK (cardinality(permissions) > 0),
@@ -328,6 +330,16 @@ CREATE TABLE users (
     previous_emails jsonb,
     -- False for an expired guest, and for a closure by 0.4.0 or earlier
     closed_on_request boolean NOT NULL DEFAULT false,
+    -- The account that a guest has joined. A guest without one belongs to the verified account with its address
+    account_id uuid,
+    -- The latest guests who joined this account by logging in, oldest first
+    own_guests uuid[],
+    -- The latest verified addresses that the account has left, oldest first
+    former_emails text[],
+    -- The addresses of a closed user, until the orders service has erased their data
+    last_contact jsonb,
+    -- When the orders service had erased a closed user, or let a guest expire
+    erased_at timestamp with time zone,
     CONSTRAINT users_pkey PRIMARY KEY (id),
     CONSTRAINT users_staff_role_id_fkey FOREIGN KEY (staff_role_id) REFERENCES staff_roles(id) ON DELETE SET NULL,
     CONSTRAINT users_addresses_within_limit CHECK (jsonb_array_length(addresses) <= 20) NOT VALID,
@@ -338,14 +350,24 @@ CREATE INDEX users_admins ON users (id) WHERE role = 'admin'::text AND deleted_a
 CREATE INDEX users_email_prefix ON users (lower(email) text_pattern_ops);
 CREATE UNIQUE INDEX users_email_unique ON users (lower(email)) WHERE NOT is_guest;
 CREATE INDEX users_guests ON users (created_at) WHERE is_guest AND deleted_at IS NULL;
+CREATE INDEX users_of_account ON users (account_id) WHERE account_id IS NOT NULL;
 CREATE INDEX users_revocations ON users (tokens_revoked_at) WHERE tokens_revoked_at IS NOT NULL;
 CREATE INDEX users_staff ON users (staff_role_id) WHERE staff_role_id IS NOT NULL;
+CREATE INDEX users_to_erase ON users (id) WHERE deleted_at IS NOT NULL AND erased_at IS NULL AND (closed_on_request OR NOT is_guest);
 CREATE INDEX users_username_prefix ON users (lower(username) text_pattern_ops);
 CREATE UNIQUE INDEX users_username_unique ON users (username);
 CREATE INDEX users_with_totp_secret ON users ((id::text)) WHERE totp_secret IS NOT NULL;
 -- Last defined in migration 0019_user_changes
 CREATE TRIGGER accounts_are_listed AFTER INSERT ON users
     FOR EACH ROW WHEN (NOT new.is_guest)
+    EXECUTE FUNCTION list_user();
+-- Last defined in migration 0035_one_customer
+CREATE CONSTRAINT TRIGGER guests_outlive_release_0_6 AFTER UPDATE OF deleted_at ON users DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (new.is_guest AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL AND new.erased_at IS NULL AND NOT new.closed_on_request)
+    EXECUTE FUNCTION refuse_expiry_by_age();
+-- Last defined in migration 0035_one_customer
+CREATE TRIGGER joined_guests_are_listed AFTER UPDATE OF account_id ON users
+    FOR EACH ROW WHEN (new.account_id IS DISTINCT FROM old.account_id)
     EXECUTE FUNCTION list_user();
 -- Last defined in migration 0011_revocations
 CREATE TRIGGER revoke_tokens BEFORE UPDATE ON users
@@ -368,7 +390,7 @@ CREATE TRIGGER users_erase_metadata BEFORE UPDATE OF deleted_at ON users
     FOR EACH ROW WHEN (new.deleted_at IS NOT NULL)
     EXECUTE FUNCTION erase_metadata();
 
--- Last defined in migration 0027_previous_emails
+-- Last defined in migration 0035_one_customer
 CREATE FUNCTION erase_addresses()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -376,6 +398,7 @@ AS $function$
 BEGIN
     NEW.addresses := NULL;
     NEW.previous_emails := NULL;
+    NEW.former_emails := NULL;
     RETURN NEW;
 END $function$;
 
@@ -470,6 +493,19 @@ BEGIN
                  ORDER BY change_position, id LIMIT batch FOR UPDATE SKIP LOCKED);
     base := greatest((SELECT max(change_position) FROM user_changes), (extract(epoch FROM clock_timestamp()) * 1000000)::bigint);
     UPDATE user_changes SET change_position = base + array_position(ids, id) WHERE id = ANY (ids);
+END $function$;
+
+-- Last defined in migration 0035_one_customer
+CREATE FUNCTION refuse_expiry_by_age()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'users'
+AS $function$
+BEGIN
+    IF NOT (SELECT closed_on_request FROM users WHERE id = NEW.id) THEN
+        RAISE EXCEPTION 'guests no longer expire by their age; upgrade this process';
+    END IF;
+    RETURN NULL;
 END $function$;
 
 -- Last defined in migration 0011_revocations

@@ -152,7 +152,7 @@ const MCP_VALUES: [&str; 20] = [
 ];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 42] = [
+const NOT_GRAPHQL_ERRORS: [&str; 43] = [
     "ADMIN",
     "_READ",
     "_WRITE",
@@ -194,6 +194,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 42] = [
     "SHOP_DETAILS",
     "STRIPE_TEST_KEY",
     "TEST_ORDERS",
+    "TIME_ZONE",
     "WITHDRAWAL_FORM",
 ];
 

@@ -49,7 +49,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Settings and connections", "shop font renderemail setup connect demo field"),
     (
         "Customers and accounts",
-        "customer user account guest address email password profile session login logout mydata me",
+        "erasure retention customer user account guest address email password profile session login logout mydata me",
     ),
 ];
 

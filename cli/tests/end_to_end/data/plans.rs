@@ -91,6 +91,8 @@ const LISTS: &[&str] = &[
     // The list of problems reads a partial index, which holds only the sagas in progress.
     "orders STALLED_SAGAS",
     "orders STUCK_SAGAS",
+    // Likewise for the unsent emails.
+    "orders AWAITING_EMAIL",
     // The number of apps is limited, and so are their logged calls.
     "cart APPS",
     "cart FAILING",

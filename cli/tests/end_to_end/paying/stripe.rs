@@ -56,7 +56,8 @@ async fn an_order_is_paid_and_refunded_through_stripe() {
     assert!(fault.send().await.expect("ask Stripe").status().is_success());
     let refused = shopper.checkout(&cart, "pm_card_visa").await;
     assert_eq!(shopper.order_in(&refused, &["COMPENSATED"], SOON).await["failureCode"], "PAYMENT_UNAVAILABLE");
-    let text = mail.next_email().await.text;
+    // The other email verifies the shopper's address.
+    let text = mail.next_email().await.text + &mail.next_email().await.text;
     assert!(text.contains("The problem is on our side") && !text.contains("different card"), "{text}");
 
     let declined = shopper.checkout(&cart, "pm_card_chargeDeclined").await;

@@ -51,6 +51,10 @@ const CORRECTIONS: &[(&str, &str, &str)] = &[
     ("0.5.0", r#"15, "inStock": true, "version": 2"#, r#"15, "inStock": true, "version": 3"#),
 ];
 
+/// The ends of the recorded lists of permissions that gain REPORTS_READ: those of admins, API keys and the merchant's own
+/// roles. The built-in roles do not.
+const READERS_OF_REPORTS: [&str; 3] = [r#""SYSTEM_WRITE""#, r#"["ORDERS_READ", "ORDERS_WRITE""#, r#"["ORDERS_READ""#];
+
 /// The API's responses after the release itself had finished the dump's orders.
 #[derive(Deserialize)]
 struct Recording {
@@ -102,7 +106,9 @@ async fn load(urls: [&str; 2], snapshot: &Snapshot, ids: Ids, recording: &str) -
         }
     }
     let corrections = CORRECTIONS.iter().filter(|(version, ..)| *version == snapshot.version());
-    corrections.fold(read(recording), |text, (_, wrong, right)| text.replace(wrong, right))
+    let text = corrections.fold(read(recording), |text, (_, wrong, right)| text.replace(wrong, right));
+    let readers = READERS_OF_REPORTS.iter().filter(|_| recording == "responses.json");
+    readers.fold(text, |text, end| text.replace(&format!("{end}]"), &format!(r#"{end}, "REPORTS_READ"]"#)))
 }
 
 /// Guards against a dump that would pass because it has no unfinished work.
@@ -209,7 +215,7 @@ async fn migrate_and_sell(version: &str) -> Shop {
     if has_disputes {
         assert_read_models_are_filled(&shop).await;
     }
-    shop.start_with("all", &[("WEBHOOKS_ALLOW_PRIVATE", "true")]);
+    shop.start_with("all", &[("WEBHOOKS_ALLOW_PRIVATE", "true"), ("ORDERS_RECONCILE_INTERVAL_S", "2")]);
     shop.ready().await;
     // This comes first, because staff can ship as soon as the shop is ready.
     if has_disputes {
@@ -277,7 +283,8 @@ async fn the_data_of_0_6_0_migrates_and_keeps_selling_with_its_card_holds_and_gu
     assert_serves_download(&shop).await;
     disputes::ship_anyway(&shop).await;
     assert_apps_get_customer_tags(&shop).await;
-    people::assert_only_a_verified_account_sees_guest_orders(&shop).await;
+    people::assert_customers_are_joined(&shop).await;
+    people::assert_who_reads_reports(&shop).await;
 }
 
 /// Cart and orders must not wait for another service of this release.

@@ -36,8 +36,9 @@ database::statements! {
     ERASURE_REQUESTS = concat!("SELECT id, deleted_at, nullif(last_contact -> 'language', 'null') AS language,
             ARRAY(SELECT id FROM users guest WHERE account_id = closed.id) AS guest_ids
         FROM users closed WHERE ", waits_for_erasure!(), " AND account_id IS NULL AND id > $1 ORDER BY id LIMIT $2");
+    /// `IS TRUE` keeps the planner off a partial index, here and in `LOCK_IDLE_GUESTS`.
     FINISH_ERASURES = concat!("UPDATE users SET last_contact = NULL, erased_at = now()
-        WHERE (id = ANY ($1) OR account_id = ANY ($1)) AND ", waits_for_erasure!());
+        WHERE id = ANY ($1::uuid[] || ARRAY(SELECT id FROM users WHERE account_id = ANY ($1))) AND (", waits_for_erasure!(), ") IS TRUE");
     /// A closed user is shown as a guest with their last address.
     BUYERS = "SELECT id, coalesce(last_contact ->> 'email', email) AS email, username, role, permissions, totp_enabled,
             coalesce((last_contact -> 'is_verified')::boolean, email_verified) AS email_verified,
@@ -50,7 +51,7 @@ database::statements! {
     IDLE_GUESTS = concat!("SELECT id, created_at, is_imported FROM users g
         WHERE id > $1 AND created_at < now() - make_interval(days => $2) AND ", is_idle!(), " ORDER BY id LIMIT $3");
     /// Locks in id order, like every statement that locks several accounts.
-    LOCK_IDLE_GUESTS = concat!("SELECT id FROM users g WHERE id = ANY ($1) AND ", is_idle!(), "
+    LOCK_IDLE_GUESTS = concat!("SELECT id FROM users g WHERE id = ANY ($1) AND (", is_idle!(), ") IS TRUE
         ORDER BY id FOR NO KEY UPDATE SKIP LOCKED");
 }
 
