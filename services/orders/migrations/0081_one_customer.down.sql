@@ -1,2 +1,2 @@
 DROP TABLE retention_start;
-ALTER TABLE customer_users DROP COLUMN account_id, DROP COLUMN consent_at, DROP COLUMN erasure_requested_at;
+ALTER TABLE customer_users DROP COLUMN joined_account_id, DROP COLUMN checkout_consent_at, DROP COLUMN erasure_requested_at;

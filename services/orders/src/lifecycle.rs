@@ -108,7 +108,7 @@ pub const TABLES: &[Table] = &[
     table(
         "customer_users",
         Kept(&[CUSTOMERS, ERASED_IMPORTS]),
-        Personal("username name consent_at", Erased, Omitted),
+        Personal("username name checkout_consent_at", Erased, Omitted),
         Unaffected,
     ),
     table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),

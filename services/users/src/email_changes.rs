@@ -28,8 +28,11 @@ pub(crate) async fn update(
         if let Some(language) = language {
             resets::notify_previous_address(tx, caller, &old, email, language).await?;
         }
-        joins::leave(tx, id).await?;
-        joins::join_address(tx, id).await?;
+        if old.is_guest {
+            joins::leave(tx, id).await?;
+        } else {
+            joins::join_address(tx, id).await?;
+        }
         if !is_own {
             revocations::revoke_unless_email(tx, id, email).await?;
             // Otherwise setting an address would give what that permission guards: the gift card codes.

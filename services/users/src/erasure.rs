@@ -13,7 +13,8 @@ use users_client::erasure::{
 };
 use uuid::Uuid;
 
-use crate::handlers::{audit_admin_change, check_may_change, lock_unless_last_admin};
+use crate::handlers::{audit_admin_change, check_may_change, lock_unless_last_admin, not_found};
+use crate::verification::count_email;
 use crate::{Users, joins, repository as accounts};
 
 const CLOSE: Action = Action::named("user.close");
@@ -27,7 +28,10 @@ pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId, languag
     lock_unless_last_admin(tx, id).await?;
     audit_admin_change(tx, caller, id, CLOSE).await?;
     joins::repository::join_address(tx, id).await?;
-    let ids = repository::request(tx, id, Some(language).filter(|_| caller.user_id() == Some(id))).await?;
+    let user = accounts::find(tx, id).await?.ok_or_else(not_found)?;
+    let is_confirmed = caller.user_id() == Some(id)
+        && (user.email_verified || count_email(tx, "deletions", &user, caller.address).await?.is_none());
+    let ids = repository::request(tx, id, is_confirmed.then_some(language)).await?;
     accounts::close(tx, &ids).await
 }
 

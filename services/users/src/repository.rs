@@ -146,8 +146,11 @@ database::statements! {
     UPDATE = concat!("UPDATE users SET email = coalesce($2, email), username = coalesce($3, username),
             email_verified = email_verified AND lower(coalesce($2, email)) = lower(email), updated_at = now(),
             email_changed_at = CASE WHEN lower($2) <> lower(email) THEN now() ELSE email_changed_at END,
-            former_emails = CASE WHEN lower($2) <> lower(email) AND email_verified AND NOT is_guest
-                THEN former_emails[greatest(cardinality(former_emails) - 18, 1):] || email ELSE former_emails END
+            former_emails = CASE WHEN lower($2) <> lower(email) THEN ARRAY(
+                    SELECT former FROM unnest(former_emails[greatest(cardinality(former_emails) - 18, 1):]
+                        || CASE WHEN email_verified AND NOT is_guest THEN email END) AS former
+                    WHERE lower(former) <> lower($2))
+                ELSE former_emails END
         WHERE id = $1 AND deleted_at IS NULL RETURNING ", user_columns!());
     /// Lists the address that $2 is about to replace, for a user and their guests. A full list loses its newest entry, so that many changes cannot
     /// push the first address out.

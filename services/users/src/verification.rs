@@ -84,7 +84,7 @@ pub(crate) async fn offer(
     }
 }
 
-/// Queues a verification email, unless the network or the address has reached the limit of this `kind`.
+/// Queues a verification email, within the limits of this `kind`.
 async fn send(
     tx: &Transaction,
     kind: &str,
@@ -92,15 +92,27 @@ async fn send(
     network: Option<IpAddr>,
     language: Language,
 ) -> Result<Blocked, Error> {
-    let to_address = Attempt::new(&format!("{kind} of {}", user.email.to_ascii_lowercase()), None);
-    for (attempt, limit) in [(Attempt::new(kind, network), REQUESTS), (to_address, EMAILS)] {
-        if let Some(after) = repository::fail(tx, &attempt, limit).await? {
-            return Ok(Some(after));
-        }
+    if let Some(after) = count_email(tx, kind, user, network).await? {
+        return Ok(Some(after));
     }
     let email = Mail::to_address(TEMPLATE, Uuid::now_v7(), &user.email, language, json!({ "user_id": user.id }));
     mail::record(tx, &[email]).await?;
     Ok(None)
+}
+
+/// Counts an email to an address that may be a stranger's, unless the network or the address has reached the limit of
+/// this `kind`.
+pub(crate) async fn count_email(
+    tx: &Transaction,
+    kind: &str,
+    user: &User,
+    network: Option<IpAddr>,
+) -> Result<Blocked, Error> {
+    let to_address = Attempt::new(&format!("{kind} of {}", user.email.to_ascii_lowercase()), None);
+    match repository::fail(tx, &Attempt::new(kind, network), REQUESTS).await? {
+        None => repository::fail(tx, &to_address, EMAILS).await,
+        blocked => Ok(blocked),
+    }
 }
 
 /// Returns the data of a verification email. The link is signed for the address that it goes to, and never stored.

@@ -8,7 +8,7 @@ use futures_util::future::{join, join_all};
 use service::{Caller, Quota, Role};
 use users::UsersConfig;
 use users_client::changes::UserChangesApi;
-use users_client::erasure::{IdleGuestQuery, UserErasureApi, UserIds};
+use users_client::erasure::{ErasureQuery, IdleGuestQuery, UserErasureApi, UserIds};
 use users_client::guests::{GuestLimitApi, RecordBuyers};
 use users_client::{CloseAccount, KeepAccount, Refresh, Secret, SetRole, UsersApi};
 
@@ -185,4 +185,29 @@ async fn expired_guests_without_a_session_are_removed() {
     let left = "SELECT count(*) FROM users.users WHERE email LIKE 'gone%' OR username = $1";
     let left: i64 = owner.query_one(left, &[&gone.user.username]).await.unwrap().get(0);
     assert_eq!((left, code(world.users.login(&anonymous(), login("gone", "")).await).0), (0, 401));
+}
+
+#[tokio::test]
+async fn a_verified_guest_takes_the_others_along_and_an_unverified_one_cannot_flood_a_mailbox() {
+    let world = World::new().await;
+    let (owner, orders) = (world.db.owner().await, Caller::at_the_shell("test"));
+    let (other, verified) = (world.guest("ada").await, world.guest("ada").await);
+    owner.execute("UPDATE users.users SET email_verified = true WHERE id = $1", &[&verified.user.id]).await.unwrap();
+    let mut leaving = Vec::new();
+    for _ in 0..4 {
+        leaving.push(world.guest("ada").await);
+    }
+    for guest in leaving.iter().chain([&verified]) {
+        let close = CloseAccount { password: None, language: None };
+        world.users.close_account(&world.caller(&guest.token), close).await.unwrap();
+    }
+    let requests = world.users.erasure_requests(&orders, ErasureQuery::default()).await.unwrap();
+    let found = |id| requests.iter().find(|request| request.user_id == id).unwrap();
+    assert_eq!(
+        Vec::from_iter(leaving.iter().map(|it| found(it.user.id).language.is_some())),
+        [true, true, true, false]
+    );
+    assert!(leaving.iter().all(|guest| found(guest.user.id).guest_ids.is_empty()));
+    assert!(found(verified.user.id).language.is_some());
+    assert_eq!(found(verified.user.id).guest_ids, [other.user.id]);
 }

@@ -21,7 +21,7 @@ use shop_settings::FieldOwner;
 use users_client::{UpdateProfile, User, UserFilter};
 
 use crate::after_sale::{links, withdrawals};
-use crate::customers::erasure::{Person, delete_record};
+use crate::customers::erasure::{ERASE, Person};
 use crate::customers::repository::projection;
 use crate::customers::{Customers, repository};
 use crate::{drafts, forms, record, reminders};
@@ -160,14 +160,20 @@ impl CustomersApi for Customers {
         }
         let mut addresses = self.former_addresses(&users).await?;
         addresses.push(email);
-        self.erase_data(Person { users: ids.clone(), contact: None, addresses }).await?;
+        self.erase_data(Person { users: ids.clone(), contact: None, addresses, left_at: None }).await?;
         for user in users {
             self.accounts.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
         self.finish_erasure(&ids).await?;
-        let operator = caller.operator()?;
-        idempotency::write(self.database(), operation, move |tx| Box::pin(delete_record(tx, Some(id), ids, operator)))
-            .await?;
+        let actor = caller.actor()?;
+        idempotency::write(self.database(), operation, move |tx| {
+            Box::pin(async move {
+                projection::lock(tx).await?;
+                repository::delete(tx, id).await?;
+                record(tx, id, actor, ERASE).await
+            })
+        })
+        .await?;
         self.tags.send_now().await;
         Ok(())
     }

@@ -13,10 +13,8 @@ use crate::customers::{Customers, repository};
 impl ErasureApi for Customers {
     async fn own_erasure_delays(&self, caller: &Caller) -> Result<Vec<ErasureDelay>, Error> {
         let Some(reader) = self.user(caller.user()?.user_id).await? else { return Ok(Vec::new()) };
-        let mut users = vec![reader.id];
-        if !reader.is_guest {
-            users.extend(repository::guests(&self.read_fresh().await?, &reader).await?);
-        }
+        let mut users = repository::guests(&self.read_fresh().await?, &reader).await?;
+        users.push(reader.id);
         self.delays(&users).await
     }
 

@@ -6,7 +6,7 @@ pub(crate) mod repository;
 
 use std::time::Duration;
 
-use chrono::{TimeDelta, Utc};
+use chrono::{DateTime, TimeDelta, Utc};
 use database::audit::{Action, Operator, Subject};
 use database::{BoxFuture, Transaction};
 use domain::{CustomerId, UserId};
@@ -27,7 +27,7 @@ use crate::lifecycle::erasure;
 
 /// The template of the email that confirms a deletion.
 pub(crate) const DELETED: &str = "account_deleted";
-const ERASE: Action = Action::named("customer.erase");
+pub(crate) const ERASE: Action = Action::named("customer.erase");
 const STILL_OPEN: &str = "customer_has_open_orders";
 const MAX_DELAYS: usize = 100;
 /// A confirmation is queued only for this long, because its row, which prevents a second one, expires.
@@ -43,6 +43,8 @@ pub(crate) struct Person {
     pub contact: Option<String>,
     /// The addresses that are known to be theirs. All that is stored under these is erased.
     pub addresses: Vec<String>,
+    /// When they deleted their account. What they have stored under the addresses since then stays.
+    pub left_at: Option<DateTime<Utc>>,
 }
 
 impl Customers {
@@ -89,29 +91,32 @@ impl Customers {
         Ok(())
     }
 
-    /// Confirms new deletions by email, and erases the closed users who have nothing open.
+    /// Confirms new deletions by email, and erases the closed users who have nothing open. A failure for one of them is
+    /// returned after the others.
     pub(super) async fn erase_closed_users(&self) -> Result<Next, Error> {
-        let (mut next, mut after) = (Next::Interval, None);
+        let (mut next, mut after) = (Ok(Next::Interval), None);
         loop {
             // Users 0.6.0 lacks the route. Its closures are listed after its upgrade.
             let listed = self.closures.erasure_requests(&self.as_service()?, ErasureQuery { after }).await.found()?;
-            let Some(requests) = listed.filter(|requests| !requests.is_empty()) else { return Ok(next) };
+            let Some(requests) = listed.filter(|requests| !requests.is_empty()) else { return next };
             // A return period that was extended meanwhile must count.
-            let Some(shop) = self.orders.config.shop.confirmed() else { return Ok(next) };
+            let Some(shop) = self.orders.config.shop.confirmed() else { return next };
             self.confirm_deletions(&requests).await?;
             let users = Vec::from_iter(requests.iter().flat_map(users_of));
+            repository::queue_unmarked(&self.database().write_autocommit().await?, &users).await?;
+            self.catch_up().await?;
             let db = self.database().read().await?;
             let delayed = Vec::from_iter(repository::delays(&db, &shop, &users).await?.into_iter().map(|(id, _)| id));
             let awaiting_email = repository::awaiting_email(&db, &users).await?;
             drop(db);
             for request in requests.iter().filter(|it| !users_of(it).any(|id| delayed.contains(&id))) {
                 if !users_of(request).any(|id| awaiting_email.contains(&id)) {
-                    Box::pin(self.erase_closed_user(request)).await?;
+                    next = Box::pin(self.erase_closed_user(request)).await.and(next);
                 } else if Utc::now() < request.requested_at + EXPECTED_WITHIN {
-                    next = Next::After(Duration::from_secs(1));
+                    next = next.and(Ok(Next::After(Duration::from_secs(1))));
                 }
             }
-            let Some(last) = requests.get(usize::from(REQUESTS_PER_PAGE) - 1) else { return Ok(next) };
+            let Some(last) = requests.get(usize::from(REQUESTS_PER_PAGE) - 1) else { return next };
             after = Some(last.user_id);
         }
     }
@@ -141,12 +146,13 @@ impl Customers {
             data["order_path"] = json!(links::path(&self.keys, delay.order_id, address));
             Some(data)
         };
-        Ok(json!({ "delays": Vec::from_iter(delays.into_iter().take(MAX_DELAYS).filter_map(with_link)) }))
+        let delays = Vec::from_iter(delays.into_iter().take(MAX_DELAYS).filter_map(with_link));
+        let is_verified = users.iter().any(|user| user.id == email.user_id && user.email_verified);
+        Ok(json!({ "delays": delays, "is_verified": is_verified }))
     }
 
     /// Erases a closed user and their guests. The record of their address goes too, if they had verified that.
     async fn erase_closed_user(&self, request: &ErasureRequest) -> Result<(), Error> {
-        self.catch_up().await?;
         let closed = self.users(&[request.user_id]).await?;
         let (mut users, mut addresses) = (Vec::from_iter(users_of(request)), self.former_addresses(&closed).await?);
         let mut record = None;
@@ -154,18 +160,24 @@ impl Customers {
             let db = self.database().read().await?;
             record = records::id_of_address(&db, &account.email).await?;
             if let Some(id) = record {
-                users.extend(records::users(&db, id).await?.into_iter().filter(|id| imported::is_without_user(*id)));
+                let members = records::users(&db, id).await?;
+                // After an interrupted erasure, the address may have a returning customer's record.
+                record.take_if(|_| !members.iter().any(|member| users.contains(member)));
+                users.extend(members.into_iter().filter(|id| record.is_some() && imported::is_without_user(*id)));
             }
             addresses.push(account.email.clone());
         }
         let contact = closed.into_iter().next().map(|user| user.email);
-        match self.erase_data(Person { users: users.clone(), contact, addresses }).await {
+        match self
+            .erase_data(Person { users: users.clone(), contact, addresses, left_at: Some(request.requested_at) })
+            .await
+        {
             // An invoice is still to be issued, or a withdrawal that names no order of theirs is open.
             Err(error) if error.code == STILL_OPEN => return Ok(()),
             result => result?,
         }
         let operator = self.as_service()?.operator()?;
-        self.database().write(move |tx| Box::pin(delete_record(tx, record, users, operator))).await?;
+        self.database().write(move |tx| Box::pin(leave_record(tx, record, users, operator))).await?;
         self.finish_erasure(&[request.user_id]).await
     }
 }
@@ -175,11 +187,11 @@ fn users_of(request: &ErasureRequest) -> impl Iterator<Item = UserId> {
 }
 
 async fn erase_rows(tx: &Transaction, shop: &Shop, person: &Person) -> Result<(), Error> {
-    let Person { users, contact, addresses } = person;
+    let Person { users, contact, addresses, left_at } = person;
     let delays = repository::delays(tx, shop, users).await?;
     let is_open = delays.iter().any(|(_, delay)| delay.reason != ErasureDelayReason::ReturnPeriod)
         || erasure::erase_orders_of(tx, users).await?.is_some()
-        || erasure::erase_addresses(tx, addresses, users, contact.as_deref()).await?;
+        || erasure::erase_addresses(tx, addresses, users, contact.as_deref(), *left_at).await?;
     if is_open {
         let message = "this customer has an open order, return, refund or withdrawal; finish or cancel it first";
         return Err(Error::conflict(STILL_OPEN, message));
@@ -187,18 +199,18 @@ async fn erase_rows(tx: &Transaction, shop: &Shop, person: &Person) -> Result<()
     Ok(())
 }
 
-/// Deletes the record of erased users, if it is theirs. Otherwise it only loses them.
-pub(crate) async fn delete_record(
+/// Takes erased users out of their records. If `own_record` goes on for a customer who has returned, it gets a new id.
+async fn leave_record(
     tx: &Transaction,
-    record: Option<CustomerId>,
+    own_record: Option<CustomerId>,
     users: Vec<UserId>,
     operator: Operator,
 ) -> Result<(), Error> {
     projection::lock(tx).await?;
-    if let Some(id) = record {
-        repository::queue_others(tx, id, &users).await?;
-        records::delete(tx, id).await?;
+    projection::unlink(tx, &users).await?;
+    if let Some(id) = own_record {
+        projection::renew_id(tx, id).await?;
         operator.record(tx, ERASE, Subject::new(id.uuid())).await?;
     }
-    Ok(projection::unlink(tx, &users).await?)
+    Ok(())
 }

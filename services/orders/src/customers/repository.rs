@@ -23,7 +23,7 @@ macro_rules! guests_of_reader {
     () => {
         "SELECT user_id FROM customer_users
         WHERE customer_id = (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\"))
-          AND user_id <> $1 AND username IS NULL AND erasure_requested_at IS NULL AND coalesce(account_id = $1, $3::boolean)"
+          AND user_id <> $1 AND username IS NULL AND erasure_requested_at IS NULL AND coalesce(joined_account_id = $1, $3::boolean)"
     };
 }
 pub(crate) use guests_of_reader;

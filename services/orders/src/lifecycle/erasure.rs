@@ -2,6 +2,7 @@
 
 pub(crate) mod payments;
 
+use chrono::{DateTime, Utc};
 use database::Transaction;
 use domain::{OrderId, UserId};
 
@@ -123,19 +124,20 @@ pub const PROTECT_INVOICES: &str = "ALTER TABLE invoices ENABLE TRIGGER invoices
 
 database::statements! {
     FORGET_OF_USERS = ORDERS_OF_USERS;
-    /// `$1` has the addresses, in lower case. The users' ids find what was stored under others, and `$3` is the address
+    /// `$1` has the addresses, in lower case, which are theirs until `$4`. The users' ids find what was stored under others, and `$3` is the address
     /// of their orders.
     ERASE_ADDRESS = "WITH drafts AS (
             DELETE FROM draft_orders
-            WHERE lower(email) = ANY ($2::uuid[]::text[] || $1::text[])
+            WHERE lower(email) = ANY ($2::uuid[]::text[] || $1::text[]) AND created_at <= coalesce($4::timestamptz, 'infinity')
                OR order_id = ANY (ARRAY(SELECT id FROM orders WHERE user_id = ANY ($2))) RETURNING id),
         reminded AS (
-            DELETE FROM reminders WHERE mailbox = ANY (ARRAY(SELECT mailbox_of(unnest($1)))) AND lower(email) = ANY ($1) OR user_id = ANY ($2) RETURNING id),
-        forms AS (DELETE FROM form_submissions WHERE lower(email) = ANY ($1) RETURNING id),
-        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = ANY ($1) RETURNING id),
+            DELETE FROM reminders WHERE mailbox = ANY (ARRAY(SELECT mailbox_of(unnest($1)))) AND lower(email) = ANY ($1) AND created_at <= coalesce($4::timestamptz, 'infinity')
+                OR user_id = ANY ($2) RETURNING id),
+        forms AS (DELETE FROM form_submissions WHERE lower(email) = ANY ($1) AND received_at <= coalesce($4::timestamptz, 'infinity') RETURNING id),
+        receipts AS (DELETE FROM mails WHERE lower(coalesce(data -> 'withdrawal', data -> 'form') ->> 'email') = ANY ($1) AND recorded_at <= coalesce($4::timestamptz, 'infinity') RETURNING id),
         statements AS (
             DELETE FROM withdrawals
-            WHERE lower(email) = ANY ($1) OR sender_id = ANY ($2)
+            WHERE lower(email) = ANY ($1) AND received_at <= coalesce($4::timestamptz, 'infinity') OR sender_id = ANY ($2)
                OR customer_id = ANY ($2) AND (return_id IS NOT NULL OR lower(email) = lower($3))
             RETURNING id, done_at),
         recorded AS (
@@ -149,13 +151,14 @@ pub(crate) async fn erase_orders_of(tx: &Transaction, users: &[UserId]) -> Resul
 }
 
 /// Deletes the drafts, reminders, messages and withdrawals of these addresses and users, whose orders have the address
-/// `contact`. Returns whether a withdrawal was open.
+/// `contact`. What was stored under the addresses after `until` stays. Returns whether a withdrawal was open.
 pub(crate) async fn erase_addresses(
     tx: &Transaction,
     addresses: &[String],
     users: &[UserId],
     contact: Option<&str>,
+    until: Option<DateTime<Utc>>,
 ) -> Result<bool, database::Error> {
     let addresses = Vec::from_iter(addresses.iter().map(|address| address.to_lowercase()));
-    Ok(tx.query(ERASE_ADDRESS, &[&addresses, &users, &contact]).await?.iter().any(|row| row.get("is_open")))
+    Ok(tx.query(ERASE_ADDRESS, &[&addresses, &users, &contact, &until]).await?.iter().any(|row| row.get("is_open")))
 }

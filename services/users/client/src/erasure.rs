@@ -23,7 +23,7 @@ pub struct ErasureRequest {
     pub guest_ids: Vec<UserId>,
     /// When the user was closed.
     pub requested_at: DateTime<Utc>,
-    /// The language in which to confirm the deletion; null if the user did not close the account themselves.
+    /// The language in which to confirm the deletion; null if staff closed the account, or a rate limit applied.
     pub language: Option<Language>,
 }
 

@@ -7,6 +7,7 @@ use service::Error;
 use users_client::User;
 use users_client::erasure::{ErasureRequest, IdleGuest, MAX_USERS, REQUESTS_PER_PAGE};
 
+use crate::joins::repository::owns_address;
 use crate::repository::user;
 
 /// The condition that the orders service has yet to erase a user. Releases up to 0.4.0 did not mark a request, but only
@@ -28,11 +29,11 @@ macro_rules! is_idle {
 
 database::statements! {
     /// A guest who is closed alone leaves their account, whose erasure they would otherwise wait for.
-    REQUEST_ERASURE = "UPDATE users SET closed_on_request = true, account_id = CASE WHEN id <> $1 THEN account_id END,
-            last_contact = jsonb_build_object('email', email, 'is_verified', email_verified AND NOT is_guest,
+    REQUEST_ERASURE = concat!("UPDATE users owner SET closed_on_request = true, account_id = CASE WHEN id <> $1 THEN account_id END,
+            last_contact = jsonb_build_object('email', email, 'is_verified', id = $1 AND ", owns_address!(), ",
                 'previous_emails', coalesce(previous_emails, '[]'), 'former_emails', coalesce(former_emails, '{}'),
                 'language', $2::jsonb)
-        WHERE (id = $1 OR account_id = $1) AND deleted_at IS NULL RETURNING id";
+        WHERE (id = $1 OR account_id = $1) AND deleted_at IS NULL RETURNING id");
     ERASURE_REQUESTS = concat!("SELECT id, deleted_at, nullif(last_contact -> 'language', 'null') AS language,
             ARRAY(SELECT id FROM users guest WHERE account_id = closed.id) AS guest_ids
         FROM users closed WHERE ", waits_for_erasure!(), " AND account_id IS NULL AND id > $1 ORDER BY id LIMIT $2");

@@ -4,6 +4,16 @@ use database::Transaction;
 use domain::UserId;
 use service::Error;
 
+/// The condition that the user `owner` has proved that their address, with all under it, is theirs. A guest cannot if an
+/// account has that address.
+macro_rules! owns_address {
+    () => {
+        "(owner.email_verified AND (NOT owner.is_guest
+            OR (SELECT count(*) FROM users WHERE lower(email) = lower(owner.email) AND NOT is_guest) = 0))"
+    };
+}
+pub(crate) use owns_address;
+
 database::statements! {
     GUEST_OF_SESSION = "SELECT id, account_id FROM users WHERE is_guest AND deleted_at IS NULL AND id = coalesce($1::uuid,
             (SELECT user_id FROM refresh_tokens WHERE token_hash = $2 AND used_at IS NULL AND revoked_at IS NULL AND expires_at > now()))
@@ -12,10 +22,10 @@ database::statements! {
     JOIN_SESSION = "WITH joined AS (UPDATE users SET account_id = $1, updated_at = now() WHERE id = $2)
         UPDATE users SET own_guests = own_guests[greatest(cardinality(own_guests) - 8, 1):] || $2::uuid, updated_at = now()
         WHERE id = $1 RETURNING own_guests";
-    JOIN_ADDRESS = "UPDATE users SET account_id = $1, updated_at = now() WHERE id = ANY (ARRAY(
-        SELECT id FROM users WHERE is_guest AND deleted_at IS NULL AND account_id IS NULL
-            AND lower(email) = (SELECT lower(email) FROM users WHERE id = $1 AND email_verified AND NOT is_guest)
-        ORDER BY id FOR NO KEY UPDATE))";
+    JOIN_ADDRESS = concat!("UPDATE users SET account_id = $1, updated_at = now() WHERE id = ANY (ARRAY(
+        SELECT id FROM users WHERE is_guest AND deleted_at IS NULL AND account_id IS NULL AND id <> $1
+            AND lower(email) = (SELECT lower(email) FROM users owner WHERE id = $1 AND ", owns_address!(), ")
+        ORDER BY id FOR NO KEY UPDATE))");
     MOVE_GUESTS = "UPDATE users SET email = $2, email_verified = false, updated_at = now(),
             tokens_revoked_at = CASE WHEN (SELECT count(*) FROM refresh_tokens WHERE user_id = users.id) > 0
                 THEN clock_timestamp() ELSE tokens_revoked_at END

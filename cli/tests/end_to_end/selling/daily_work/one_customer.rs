@@ -192,7 +192,8 @@ impl Person {
         let delays =
             delays.as_array().expect("a list").iter().map(|it| it["orderId"].as_str().expect("an id").to_owned());
         assert_eq!(BTreeSet::from_iter(delays), theirs, "{:?}", self.steps);
-        let export: Value = serde_json::from_str(get(account, "exportMyData").await.as_str().unwrap()).unwrap();
+        let export: Value =
+            serde_json::from_str(get(account, "exportMyData").await.as_str().expect("a text")).expect("JSON");
         let exported = ["orders", "guest_orders"].into_iter().flat_map(|key| export[key].as_array().expect("a list"));
         assert_eq!(BTreeSet::from_iter(exported.map(|it| it["id"].as_str().expect("an id").to_owned())), theirs);
 
@@ -264,6 +265,13 @@ async fn a_deletion_waits_for_open_business(desk: &mut Desk) {
     let order = desk.order_as(&account, &desk.product, "Wanda Weber").await;
     desk.admin.mutate("ShipOrder", "", json!({"id": earlier})).await;
     let record = format!("customer(id: {})", desk.list(r#"customers(q: "wanda")"#, "id").await[0]);
+    desk.admin
+        .mutate(
+            "UpdateCustomer",
+            "",
+            json!({"id": get(&account, "me { id }").await["id"], "note": "Wanda Weber called"}),
+        )
+        .await;
     assert!(desk.get(&format!("{record} {{ newsletterConsentAt }}")).await["newsletterConsentAt"].is_string());
     let delays = json!([{"reason": "OPEN_ORDER"}, {"reason": "RETURN_PERIOD"}]);
     assert_eq!(get(&account, "erasureDelays { reason }").await, delays);
@@ -288,6 +296,9 @@ async fn a_deletion_waits_for_open_business(desk: &mut Desk) {
     desk.verify(&again, ADDRESS).await;
     assert_eq!(ids(&again, "guestOrders").await, BTreeSet::new());
     let later = desk.order_as(&again, &desk.product, "Wanda Neu").await;
+    let id = desk.list(r#"customers(q: "wanda")"#, "id").await.remove(0);
+    desk.admin.mutate("UpdateCustomer", "", json!({"id": id, "note": "Is back", "newsletterConsent": true})).await;
+    desk.admin.draft(ADDRESS, json!({})).await;
 
     desk.admin.mutate("UpdateShop", "", json!({"returns": {"days": 0}})).await;
     let waiting = format!("{record} {{ erasureDelays {{ reason }} }}");
@@ -296,6 +307,8 @@ async fn a_deletion_waits_for_open_business(desk: &mut Desk) {
     desk.wait_for(&waiting, Value::Null).await;
     assert_eq!(desk.traces_of("Wanda Weber").await, [""; 0]);
     assert_eq!(desk.orders_in_record(ADDRESS).await, BTreeSet::from([later]));
+    assert_eq!(desk.list(r#"customers(q: "wanda", newsletterConsent: true)"#, "note").await, ["Is back"]);
+    assert_eq!(desk.list("draftOrders", "email").await, [ADDRESS]);
 }
 
 async fn a_guest_brings_cart_and_order(desk: &Desk) {

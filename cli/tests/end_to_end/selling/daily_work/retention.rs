@@ -18,11 +18,11 @@ impl Desk {
     async fn two_years_later(&mut self, guests: &str, recipients: &str, notes: i64) {
         let owner = self.shop.database.owner().await;
         self.shop.end("all", Signal::SIGTERM);
-        owner.batch_execute(YEARS_PASS).await.unwrap();
+        owner.batch_execute(YEARS_PASS).await.expect("move the times");
         self.shop.start("all");
         self.shop.ready().await;
         eventually(SOON, || async {
-            let row = owner.query_one(KEPT, &[]).await.unwrap();
+            let row = owner.query_one(KEPT, &[]).await.expect("read what is kept");
             let kept: (&str, &str, i64) = (row.get(0), row.get(1), row.get(2));
             if kept == (guests, recipients, notes) { Ok(()) } else { Err(format!("kept: {kept:?}")) }
         })

@@ -34,9 +34,9 @@ database::statements! {
         WHERE part IS NOT NULL OR is_recent ORDER BY id DESC");
     AWAITING_EMAIL = "SELECT DISTINCT user_id FROM mails WHERE sent_at IS NULL AND failed_at IS NULL AND user_id = ANY ($1)";
     CLOSED_USERS = "SELECT user_id FROM customer_users WHERE customer_id = $1 AND erasure_requested_at IS NOT NULL";
-    /// Whoever has ordered or registered with the address since the request gets a new record.
-    QUEUE_OTHER_USERS = "INSERT INTO customer_changes (user_id)
-        SELECT user_id FROM customer_users WHERE customer_id = $1 AND user_id <> ALL ($2)";
+    /// An orders process of 0.6.0 reads a closure from the feed without marking it.
+    QUEUE_UNMARKED = "INSERT INTO customer_changes (user_id)
+        SELECT user_id FROM customer_users WHERE user_id = ANY ($1) AND erasure_requested_at IS NULL";
 }
 
 /// Lists the orders of these users that delay their erasure, newest first, each with its user.
@@ -68,7 +68,7 @@ pub async fn closed_users(db: &Connection, id: CustomerId) -> Result<Vec<UserId>
     Ok(db.query(CLOSED_USERS, &[&id]).await?.iter().map(|row| row.get("user_id")).collect())
 }
 
-/// Queues the users of a record other than `erased`, before it is deleted.
-pub async fn queue_others(tx: &Transaction, id: CustomerId, erased: &[UserId]) -> Result<(), Error> {
-    tx.execute(QUEUE_OTHER_USERS, &[&id, &erased]).await.map(drop)
+/// Queues those of these closed users whom their record does not know to be closed.
+pub async fn queue_unmarked(tx: &Transaction, users: &[UserId]) -> Result<(), Error> {
+    tx.execute(QUEUE_UNMARKED, &[&users]).await.map(drop)
 }

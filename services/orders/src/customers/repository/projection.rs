@@ -27,20 +27,22 @@ database::statements! {
         FROM customer_users WHERE user_id = ANY ($1)";
     /// The record of a user, and whether only they and their guests are in it.
     RECORD_OF_USER = "SELECT id, email, NOT created_by_staff AND (
-            SELECT count(*) FROM customer_users WHERE customer_id = customers.id AND coalesce(account_id, user_id) <> $1 AND user_id <> $1) = 0 AS is_own
+            SELECT count(*) FROM customer_users WHERE customer_id = customers.id AND coalesce(joined_account_id, user_id) <> $1 AND user_id <> $1) = 0 AS is_own
         FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)";
     /// Ties a record to its account. Its other users are queued, so that any who are not the account's move back.
     CLAIM_RECORD = "WITH claimed AS (UPDATE customers SET created_by_staff = false WHERE id = $1)
         INSERT INTO customer_changes (user_id)
-        SELECT user_id FROM customer_users WHERE customer_id = $1 AND coalesce(account_id, user_id) <> $2";
+        SELECT user_id FROM customer_users WHERE customer_id = $1 AND coalesce(joined_account_id, user_id) <> $2";
     MOVE_GUESTS = "UPDATE customer_users SET customer_id = (SELECT customer_id FROM customer_users WHERE user_id = $2)
-        WHERE customer_id = $1 AND account_id = $2";
-    /// A closed account that had verified the record's address also ends the consent of the record.
+        WHERE customer_id = $1 AND joined_account_id = $2";
+    /// If a closed user had verified the record's address, its consent and the entries of staff go at once. No order
+    /// needs them, and whatever is entered later belongs to a customer who has returned.
     MARK_ERASURES = "WITH marked AS (
             UPDATE customer_users SET erasure_requested_at = at
             FROM unnest($1::uuid[], $2::timestamptz[], $3::boolean[]) AS closed (id, at, is_verified)
             WHERE user_id = id AND erasure_requested_at IS NULL RETURNING customer_id, at, is_verified)
-        UPDATE customers SET consent = false, consent_set_at = greatest(consent_set_at, at)
+        UPDATE customers SET consent = false, consent_set_at = greatest(consent_set_at, at), created_by_staff = false,
+            entered_name = NULL, phone = NULL, note = NULL, tags = '{}', addresses = '[]', metadata = NULL, private_metadata = NULL
         FROM marked WHERE id = customer_id AND is_verified";
     /// The hashes stay for a week, so that closing an account does not reset the limits on a stranger's address.
     FORGET_REMINDERS = "WITH erased AS (
@@ -55,7 +57,7 @@ database::statements! {
         ORDER BY lower(email COLLATE \"C\"), at
         ON CONFLICT (lower(email COLLATE \"C\")) DO UPDATE SET created_at = excluded.created_at WHERE excluded.created_at < known.created_at";
     /// The name outlives the addresses of the user's orders, and the consent the orders themselves.
-    LINK = "INSERT INTO customer_users AS known (user_id, customer_id, username, account_id, consent_at, name)
+    LINK = "INSERT INTO customer_users AS known (user_id, customer_id, username, joined_account_id, checkout_consent_at, name)
         SELECT u.id, (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower(u.email COLLATE \"C\")), u.username,
                u.account_id, (SELECT max(newsletter_consent_at) FROM orders WHERE user_id = u.id),
                (SELECT coalesce(billing_address, shipping_address) ->> 'full_name'
@@ -64,11 +66,13 @@ database::statements! {
         FROM unnest($1::uuid[], $2::text[], $3::text[], $4::uuid[]) AS u (id, email, username, account_id)
         ON CONFLICT (user_id) DO UPDATE
         SET customer_id = excluded.customer_id, username = excluded.username, name = coalesce(excluded.name, known.name),
-            account_id = excluded.account_id, consent_at = greatest(excluded.consent_at, known.consent_at)
+            joined_account_id = excluded.joined_account_id,
+            checkout_consent_at = greatest(excluded.checkout_consent_at, known.checkout_consent_at)
         RETURNING customer_id";
     DELETE_UNUSED = "DELETE FROM customers WHERE id = ANY ($1) AND NOT created_by_staff
         AND (SELECT count(*) FROM customer_users WHERE customer_id = customers.id) = 0";
-    /// An imported consent counts only while the customer has made no choice in Prost.
+    /// An imported consent counts only while the customer has made no choice in Prost. Release 0.6.0 does not copy that of
+    /// a checkout, so the orders are read too.
     REFRESH = "UPDATE customers c SET tag_keys = nullif(tag_keys(tags), '{}'),
             (name, words, account_id) = (
                 SELECT coalesce(c.entered_name, (array_agg(name ORDER BY username IS NULL, user_id) FILTER (WHERE name IS NOT NULL))[1]),
@@ -91,7 +95,8 @@ database::statements! {
                         SELECT currency, sold, net FROM imported_totals WHERE user_id = u.user_id AND sold > 0 OFFSET 0) AS t
                     WHERE u.customer_id = c.id),
                 consents AS (
-                    SELECT max(u.consent_at) AS at_checkout, max((SELECT consent_at FROM imported_buyers WHERE user_id = u.user_id)) AS at_import
+                    SELECT max(greatest(checkout_consent_at, (SELECT max(newsletter_consent_at) FROM orders WHERE user_id = u.user_id))) AS at_checkout,
+                           max((SELECT consent_at FROM imported_buyers WHERE user_id = u.user_id)) AS at_import
                     FROM customer_users u WHERE u.customer_id = c.id AND erasure_requested_at IS NULL),
                 amounts AS (SELECT currency, net FROM placed WHERE is_sold UNION ALL SELECT currency, net FROM imported)
                 SELECT count(*) FILTER (WHERE is_sold) + (SELECT coalesce(sum(sold), 0) FROM imported),
@@ -109,6 +114,7 @@ database::statements! {
             consent = CASE WHEN $3::uuid IS NULL OR consent IS NOT NULL
                 OR NOT (SELECT consent FROM customers WHERE id = $3) THEN false END
         WHERE id = ANY ($1)";
+    ADD_SUCCESSOR = "INSERT INTO customers (id, email) VALUES ($1, $2)";
     RENAME = "UPDATE customers SET email = $2 WHERE id = $1";
     MOVE_USERS = "UPDATE customer_users SET customer_id = $2 WHERE customer_id = $1";
     MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *),
@@ -291,6 +297,14 @@ pub async fn unlink(tx: &Transaction, users: &[UserId]) -> Result<(), Error> {
     let changed = Vec::from_iter(tx.query(UNLINK, &[&users]).await?.iter().map(|row| row.get::<_, CustomerId>(0)));
     tx.execute(DELETE_UNUSED, &[&changed]).await?;
     refresh(tx, &changed).await
+}
+
+/// Gives a record a new id, if it exists. A restore deletes a record whose id was erased.
+pub async fn renew_id(tx: &Transaction, id: CustomerId) -> Result<(), Error> {
+    let Some(record) = super::by_ids(tx, &[id.uuid()]).await?.pop() else { return Ok(()) };
+    tx.execute(RENAME, &[&id, &id.to_string()]).await?;
+    tx.execute(ADD_SUCCESSOR, &[&CustomerId::new(), &record.email]).await?;
+    refresh(tx, &[change_email(tx, id, &record.email).await?]).await
 }
 
 /// Computes the derived columns of these records.
