@@ -63,9 +63,9 @@ CREATE TABLE customer_users (
     -- from the first order that has an address
     name text,
     -- the account that a guest has joined
-    account_id uuid,
+    joined_account_id uuid,
     -- the latest newsletter consent at checkout, which outlives its order
-    consent_at timestamp with time zone,
+    checkout_consent_at timestamp with time zone,
     -- the user is closed, and their orders wait for erasure
     erasure_requested_at timestamp with time zone,
     CONSTRAINT customer_users_pkey PRIMARY KEY (user_id),
@@ -1015,8 +1015,10 @@ CREATE CONSTRAINT TRIGGER locations_record_moves AFTER INSERT OR UPDATE OF quant
 
 -- When a shop that already had customers got the retention period; empty in any other
 CREATE TABLE retention_start (
-    upgraded_at timestamp with time zone NOT NULL,
-    CONSTRAINT retention_start_pkey PRIMARY KEY (upgraded_at)
+    singleton boolean NOT NULL DEFAULT true,
+    upgraded_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT retention_start_pkey PRIMARY KEY (singleton),
+    CONSTRAINT retention_start_singleton_check CHECK (singleton)
 );
 
 CREATE TABLE return_items (

@@ -111,7 +111,7 @@ pub const TABLES: &[Table] = &[
         Personal("username name checkout_consent_at", Erased, Omitted),
         Unaffected,
     ),
-    table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
+    table("customer_changes", Kept(&[CUSTOMERS, ERASED_IMPORTS]), Impersonal, Unaffected),
     table("draft_order_events", Reverted, Impersonal, Unaffected),
     table("customer_events", Reverted, Impersonal, Unaffected),
     table("tag_changes", Reverted, Impersonal, Unaffected),

@@ -19,6 +19,7 @@ use orders_client::{
 use payments_client::CreateRefund;
 use products_client::{CatalogueVersion, Category, Product};
 use service::{Caller, Claims, Error, Page, PageQuery, Role, async_methods};
+use users_client::joins::{DetachGuest, GuestJoinsApi, JoinGuest, Joined};
 use users_client::{
     ChangePassword, CloseAccount, Export, ForgottenPassword, Guest, KeepAccount, Login, LoginAnswer, Logout, Refresh,
     Register, Registered, ResetOffer, ResetPassword, Secret, SetRole, UpdateProfile, User, UserFilter, UsersApi,
@@ -541,6 +542,17 @@ impl OrdersApi for Shop {
     async fn retry_saga(&self, caller: &Caller, _: uuid::Uuid) -> Result<SagaDetail, Error> {
         self.called(caller, "retry_saga")?;
         Err(Error::conflict("saga_not_stuck", "this saga is not stuck"))
+    }
+}
+
+#[async_methods]
+impl GuestJoinsApi for Shop {
+    async fn join_guest(&self, _: &Caller, _: JoinGuest) -> Result<Joined, Error> {
+        Ok(Joined { token: None })
+    }
+
+    async fn detach_guest(&self, caller: &Caller, _: UserId, _: DetachGuest) -> Result<(), Error> {
+        self.called(caller, "detach_guest")
     }
 }
 

@@ -57,6 +57,7 @@ impl Running {
         // Operations without a fake are tested against the real services.
         let fakes = Api::default()
             .with::<dyn users_client::UsersApi>(shop.clone())
+            .with::<dyn users_client::joins::GuestJoinsApi>(shop.clone())
             .with::<dyn users_client::totp::TotpApi>(shop.clone())
             .with::<dyn users_client::api_keys::ApiKeysApi>(api_keys.clone())
             .with::<dyn products_client::ProductsApi>(shop.clone())

@@ -319,7 +319,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     let warning = async || DistanceSales::new(shop.orders.clone()).near().await.unwrap().unwrap();
     assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR");
 
-    let (_, forget) = orders::statements().into_iter().find(|(name, _)| *name == "FORGET_IMPORTED").unwrap();
+    let (_, forget) = orders::statements().into_iter().find(|(name, _)| *name == "FORGET_IMPORTED_BY_AGE").unwrap();
     shop.owner.batch_execute("SET search_path = orders").await.unwrap();
     assert_eq!(shop.owner.query_one(forget, &[&Uuid::nil(), &0]).await.unwrap().get::<_, i64>("done"), 8);
     assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR", "without the addresses");

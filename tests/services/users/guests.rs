@@ -175,7 +175,7 @@ async fn expired_guests_without_a_session_are_removed() {
     let idle = BTreeSet::from_iter(idle.items.iter().map(|guest| (guest.id, guest.is_imported)));
     assert_eq!(idle, BTreeSet::from([(gone.user.id, false), (imported, true)]));
     let as_release_0_6 = "UPDATE users.users SET deleted_at = now() WHERE id = $1";
-    owner.execute(as_release_0_6, &[&gone.user.id]).await.expect_err("only the orders service lets a guest expire");
+    owner.execute(as_release_0_6, &[&new.user.id]).await.expect_err("only the orders service lets a guest expire");
     let user_ids = vec![gone.user.id, still_here.user.id, ada.user.id];
     assert_eq!(world.users.expire_guests(&admin, UserIds { user_ids }).await.unwrap().user_ids, [gone.user.id]);
     let exists = async |id: UserId| world.users.profile(&admin, id).await.is_ok();

@@ -205,8 +205,7 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 16] = [
-    "ORDER_NOT_DETACHABLE",
+const ABSENT: [&str; 15] = [
     "NO_LABEL_APP",
     "NO_LOGIN_PROVIDER",
     "CONNECTIONS_RESTRICTED",

@@ -1207,7 +1207,7 @@ fn daily_work() -> Vec<FieldRule> {
             json!({"email": "$unique@example.com", "name": "Ines"}),
         ),
         change("Mutation.updateCustomer", staff(CustomersWrite), json!({"id": "$customer", "tags": ["trade"]})),
-        change("Mutation.detachOrder", staff(CustomersWrite), json!({"orderId": "$order"})),
+        change("Mutation.detachOrder", staff(CustomersWrite), json!({"orderId": "$guest_order"})),
         change("Mutation.eraseCustomer", staff(CustomersWrite), json!({"id": "$customer"})),
         field("Query.draftOrders", staff(OrdersWrite), json!({"first": 5})),
         field("Query.draftOrder", staff(OrdersWrite), json!({"id": "$draft"})),

@@ -147,6 +147,7 @@ impl<'a> Fixtures<'a> {
             "dead_letter" | "queue" => return self.dead_letter().await,
             "cart" | "item" => return self.cart().await,
             "order" | "payment" => return self.order().await,
+            "guest_order" => self.guest_order().await,
             "order_item" => self.order_item().await,
             "refunded" => self.refunded().await,
             "edited" => self.edited().await,
@@ -454,6 +455,15 @@ impl<'a> Fixtures<'a> {
         let payment = id_of(&self.world.succeed(request).await.json["items"][0]);
         self.made.insert("order".to_owned(), order);
         self.made.insert("payment".to_owned(), payment);
+    }
+
+    /// A confirmed order of a guest, who is not the owner.
+    async fn guest_order(&self) -> String {
+        let buyer = self.world.person(Role::User).await;
+        let order = Box::pin(Fixtures::of(self.world, self.service, &buyer).fill("$order")).await;
+        let as_guest = "UPDATE users.users SET is_guest = true, password_hash = '' WHERE id = $1";
+        self.world.database.execute(as_guest, &[&buyer.id]).await.expect("make a guest");
+        order
     }
 
     /// The line item of the order, which has two units.
