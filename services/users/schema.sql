@@ -366,8 +366,8 @@ CREATE CONSTRAINT TRIGGER guests_outlive_release_0_6 AFTER UPDATE OF deleted_at 
     FOR EACH ROW WHEN (new.is_guest AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL AND new.erased_at IS NULL AND NOT new.closed_on_request)
     EXECUTE FUNCTION refuse_expiry_by_age();
 -- Last defined in migration 0035_one_customer
-CREATE TRIGGER joined_guests_are_listed AFTER UPDATE OF account_id ON users
-    FOR EACH ROW WHEN (new.account_id IS DISTINCT FROM old.account_id)
+CREATE TRIGGER new_ties_are_listed AFTER UPDATE OF account_id, email_verified ON users
+    FOR EACH ROW WHEN (new.account_id IS DISTINCT FROM old.account_id OR new.email_verified AND NOT old.email_verified)
     EXECUTE FUNCTION list_user();
 -- Last defined in migration 0011_revocations
 CREATE TRIGGER revoke_tokens BEFORE UPDATE ON users

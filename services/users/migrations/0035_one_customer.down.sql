@@ -1,6 +1,6 @@
 DROP TRIGGER guests_outlive_release_0_6 ON users;
 DROP FUNCTION refuse_expiry_by_age();
-DROP TRIGGER joined_guests_are_listed ON users;
+DROP TRIGGER new_ties_are_listed ON users;
 CREATE OR REPLACE FUNCTION erase_addresses() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     NEW.addresses := NULL;

@@ -18,8 +18,9 @@ BEGIN
     RETURN NEW;
 END $$;
 
-CREATE TRIGGER joined_guests_are_listed AFTER UPDATE OF account_id ON users
-    FOR EACH ROW WHEN (NEW.account_id IS DISTINCT FROM OLD.account_id) EXECUTE FUNCTION list_user();
+CREATE TRIGGER new_ties_are_listed AFTER UPDATE OF account_id, email_verified ON users
+    FOR EACH ROW WHEN (NEW.account_id IS DISTINCT FROM OLD.account_id OR NEW.email_verified AND NOT OLD.email_verified)
+    EXECUTE FUNCTION list_user();
 
 -- Release 0.6.0 closes every guest after 180 days. It marks a requested closure later in the same transaction.
 CREATE FUNCTION refuse_expiry_by_age() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$

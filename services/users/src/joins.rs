@@ -5,6 +5,7 @@
 
 pub(crate) mod repository;
 
+use database::audit::{Operator, Subject};
 use database::{Connection, Transaction};
 use domain::UserId;
 use service::idempotency::{self, Operation};
@@ -13,7 +14,7 @@ use users_client::joins::{DetachGuest, GuestJoinsApi, JoinGuest, Joined};
 use users_client::{UpdateProfile, User, UsersClient};
 
 use crate::Users;
-use crate::handlers::{UPDATE, audit_admin_change, not_found};
+use crate::handlers::{UPDATE, not_found};
 use crate::repository::{self as accounts, guests};
 use crate::sessions::token_hash;
 use crate::staff::check_token_current;
@@ -22,6 +23,11 @@ use crate::staff::check_token_current;
 impl GuestJoinsApi for Users {
     async fn join_guest(&self, caller: &Caller, input: JoinGuest) -> Result<Joined, Error> {
         let claims = caller.user()?;
+        for (field, token, most) in [("token", &input.token, 4096), ("refresh_token", &input.refresh_token, 128)] {
+            if token.as_ref().is_some_and(|token| token.reveal().len() > most) {
+                return Err(Error::invalid(field, "too_long", format!("{field} must be at most {most} characters")));
+            }
+        }
         let guest = input.token.and_then(|token| self.keys.verify(token.reveal()).ok()).map(|guest| guest.user_id);
         let (account, hash) = (claims.user_id, input.refresh_token.as_ref().map(token_hash));
         let Some(own_guests) = self.database.write(move |tx| Box::pin(join(tx, account, guest, hash))).await? else {
@@ -80,7 +86,9 @@ async fn detach(tx: &Transaction, caller: Caller, id: UserId, email: String) -> 
     if !email.is_empty() && email_address::is_same(&email, &repository::customer_address(tx, id).await?) {
         return Err(Error::invalid("email", "invalid", "this is the customer's address; enter another, or none"));
     }
-    audit_admin_change(tx, &caller, id, UPDATE).await?;
+    let operator =
+        Operator { reason: Some("detached a guest's orders from their customer".to_owned()), ..caller.operator()? };
+    operator.record(tx, UPDATE, Subject::new(id.uuid())).await?;
     repository::leave(tx, id).await?;
     if !caller.can(Permission::RefundsWrite) {
         accounts::keep_previous_email(tx, id, &email).await?;

@@ -317,6 +317,13 @@ async fn each_refund_gets_one_credit_note_and_a_reversal_one_correction() {
     assert_eq!(f.documents(&it).await, expected, "queued again");
     let correction = f.of(&it).await.remove(3);
     assert_eq!((correction.kind, correction.refund_id), (InvoiceKind::Invoice, Some(rest)));
+
+    let muted = "SELECT count(*) FROM orders.muted_occasions";
+    assert_eq!(f.shop.number(muted).await, 0);
+    payments.charge_back(&it, "1.00").await;
+    payments.feature().sync(it.id()).await.unwrap();
+    assert_eq!(f.documents(&it).await.len(), expected.len() + 1);
+    assert_eq!(f.shop.number(muted).await, 1, "no email tells the customer that a chargeback was a refund");
 }
 
 #[tokio::test]

@@ -91,6 +91,13 @@ impl FakePayments {
         self.change(it, |refund| refund.status == RefundStatus::Pending, RefundStatus::Succeeded);
     }
 
+    /// Records a chargeback in euros.
+    pub async fn charge_back(&self, it: &Checkout, amount: &str) {
+        self.record_amount(it, amount).await;
+        let mut refunds = self.refunds.lock().unwrap();
+        refunds.get_mut(&it.id()).unwrap().last_mut().unwrap().origin = RefundOrigin::Dispute;
+    }
+
     /// Makes every refund a day older.
     pub fn pass_a_day(&self) {
         for refund in self.refunds.lock().unwrap().values_mut().flatten() {

@@ -184,7 +184,7 @@ async fn erase_with_commands(shop: &Shop, user: &str) {
     assert_eq!(oracle::count(&owner, "SELECT count(*) FROM cart.redemptions WHERE email_hash <> ''").await, 0);
     let (admin, open) =
         (shop.client().signed_in(Role::Admin), owner.query_one("SELECT id FROM orders.returns", &[]).await);
-    admin.mutate("CloseReturn", "", json!({"id": open.expect("a return").get::<_, Uuid>(0)})).await;
+    admin.mutate("DeclineReturn", "", json!({"id": open.expect("a return").get::<_, Uuid>(0), "message": "No"})).await;
     admin.mutate("EraseCustomer", "", json!({"id": user})).await;
     let audited =
         "SELECT count(DISTINCT action) FROM (TABLE orders.operator_acts UNION ALL TABLE cart.operator_acts) acts

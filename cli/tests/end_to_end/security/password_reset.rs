@@ -22,6 +22,7 @@ async fn an_emailed_link_resets_the_password_once() {
     assert_eq!(shop.client().graphql("{ passwordResetByMail }", json!({})).await["passwordResetByMail"], true);
     let (email, forgotten, chosen) = ("ada@reader.test", "a long enough password", "a password to remember");
     mutate(REGISTER, json!({"email": email, "username": "ada", "password": forgotten})).await;
+    assert_eq!(mail.next_email().await.subject, "Confirm your email address");
 
     for address in ["nobody@reader.test", "Ada@Reader.test"] {
         let response = mutate(REQUEST_RESET, json!({"email": address, "language": "de-AT"})).await;

@@ -124,7 +124,7 @@ async fn every_process_refuses_a_revoked_token_also_after_a_restart() {
 async fn a_revoked_api_key_and_its_token_stop_working_everywhere_within_five_seconds() {
     let shop = Shop::in_processes(Transport::Postgres).await;
     let admin = shop.client().signed_in(Role::Admin);
-    let create = "mutation { createApiKey(input: {name: \"Warehouse\", permissions: [ORDERS_WRITE, SYSTEM_READ]}) {
+    let create = "mutation { createApiKey(input: {name: \"Warehouse\", permissions: [ORDERS_WRITE, REPORTS_READ, SYSTEM_READ]}) {
         apiKey { id } secret } }";
     let created = admin.graphql(create, json!({})).await["createApiKey"].clone();
     let (id, key) = (created["apiKey"]["id"].as_str().expect("an id"), created["secret"].as_str().expect("a secret"));

@@ -24,6 +24,7 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
         password: \"a long enough password\"}) { token } }";
     let token = shop.client().graphql(register, json!({})).await["registerUser"]["token"].clone();
     let shopper = shop.client().with_token(token.as_str().expect("a token"));
+    assert_eq!(mail.next_email().await.subject, "Confirm your email address");
 
     let cart = cart_with_metadata(&admin, &shopper, &product).await;
     let checkout =

@@ -70,7 +70,8 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
     let token = next_token(&mut mail, &order).await;
     assert_eq!(view(&order, &token).await["status"], "CONFIRMED");
     guest.graphql("mutation { deleteAccount(input: {}) { userErrors { code } } }", json!({})).await;
-    assert_eq!(view(&order, &token).await, Value::Null);
+    assert_eq!(mail.next_email().await.to, ["mira@reader.test"], "the deletion is confirmed");
+    assert_eq!(view(&order, &token).await["status"], "CONFIRMED", "the order is still open");
 
     let rated = Box::pin(reviews::a_buyer_reviews_a_shipped_product_once(&shop, &mut mail)).await;
     let mut buyer = digital_goods::Buyer::of(&shop, mail).await;

@@ -389,9 +389,9 @@ const RULES: &[(&str, &str)] = &[
     (
         "a customer's totals are those of their users' orders",
         "WITH sums AS (
-             SELECT lower(c.email) AS email, o.currency, count(*) AS orders,
+             SELECT lower(coalesce(c.email, u.email)) AS email, o.currency, count(*) AS orders,
                     sum(o.total - coalesce(o.balance_due, 0) - p.refunded) AS net
-             FROM orders.orders o
+             FROM orders.orders o LEFT JOIN users.users u ON u.id = o.user_id AND u.deleted_at IS NULL
              LEFT JOIN orders.customer_users l ON l.user_id = o.user_id LEFT JOIN orders.customers c ON c.id = l.customer_id
              CROSS JOIN LATERAL (
                  SELECT coalesce(sum(amount), 0) AS refunded FROM orders.order_refunds WHERE order_id = o.id AND status <> 'failed') p
@@ -412,7 +412,9 @@ const RULES: &[(&str, &str)] = &[
          WHERE u.id IN (SELECT user_id FROM orders.orders)
            AND lower(c.email) IS DISTINCT FROM (
                SELECT lower(CASE WHEN deleted_at IS NULL THEN coalesce(nullif(email, ''), id::text) ELSE last_contact ->> 'email' END)
-               FROM users.users WHERE id = coalesce(u.account_id, u.id))",
+               FROM users.users WHERE id = coalesce(u.account_id, u.id))
+           AND NOT EXISTS (SELECT FROM users.users a WHERE a.id = coalesce(u.account_id, u.id)
+               AND c.email = a.id::text AND a.email_changed_at IS NOT NULL AND NOT a.email_verified)",
     ),
     (
         "cart has the tags of exactly the tagged customers, under their address and account",

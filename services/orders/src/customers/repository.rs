@@ -18,12 +18,14 @@ const WORDS: Words =
     Words { table: "customers", key: "id", column: "words", queries: &["words_query"], recent_rows: RECENT_ROWS };
 
 /// Selects the guests of the user `$1`, whose address `$2` is verified if `$3`. A guest who has joined an account is in
-/// the record of that account's address.
+/// that account's record.
 macro_rules! guests_of_reader {
     () => {
-        "SELECT user_id FROM customer_users
-        WHERE customer_id = (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\"))
-          AND user_id <> $1 AND username IS NULL AND erasure_requested_at IS NULL AND coalesce(joined_account_id = $1, $3::boolean)"
+        "SELECT user_id FROM (SELECT (SELECT id FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\")) OFFSET 0) AS address (record),
+            LATERAL (SELECT * FROM customer_users
+                     WHERE customer_id = ANY (ARRAY[record, (SELECT customer_id FROM customer_users WHERE user_id = $1)]) OFFSET 0) AS member
+        WHERE user_id <> $1 AND username IS NULL AND erasure_requested_at IS NULL
+          AND coalesce(joined_account_id = $1, $3::boolean AND customer_id = record)"
     };
 }
 pub(crate) use guests_of_reader;

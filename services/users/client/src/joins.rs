@@ -21,6 +21,9 @@ pub struct Ties {
     /// The account that this guest has joined. Only services get it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account: Option<JoinedAccount>,
+    /// Whether the account has changed its own address, and not verified the new one. Only services get it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_unconfirmed_change: bool,
     /// When the user was closed, if their orders still wait for erasure. Only services get such a user.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub erasure_requested_at: Option<DateTime<Utc>>,

@@ -45,7 +45,7 @@ database::statements! {
             coalesce((last_contact -> 'is_verified')::boolean, email_verified) AS email_verified,
             is_guest OR deleted_at IS NOT NULL AS is_guest, coalesce(last_contact -> 'previous_emails', previous_emails) AS previous_emails,
             coalesce(former_emails, ARRAY(SELECT jsonb_array_elements_text(last_contact -> 'former_emails'))) AS former_emails,
-            own_guests, created_at, updated_at, deleted_at,
+            own_guests, created_at, updated_at, deleted_at, email_changed_at IS NOT NULL AND NOT is_guest AS has_moved,
             (SELECT jsonb_build_object('id', id, 'email', coalesce(last_contact ->> 'email', email))
              FROM users WHERE id = buyer.account_id) AS account
         FROM users buyer WHERE id = ANY ($1) AND (deleted_at IS NULL OR last_contact IS NOT NULL)";
@@ -85,6 +85,7 @@ pub(crate) async fn buyers(db: &Connection, ids: &[UserId]) -> Result<Vec<User>,
     let buyer = |row: &Row| {
         let mut user = user(row)?;
         user.ties.account = row.get::<_, Option<Json<_>>>("account").map(|Json(account)| account);
+        user.ties.has_unconfirmed_change = row.get("has_moved") && !user.email_verified;
         user.ties.erasure_requested_at = row.get("deleted_at");
         Ok(user)
     };

@@ -16,6 +16,8 @@ use crate::surface::{Response, World};
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/customer-tags"),
+    ("payments", Method::PUT, "/unshipped-orders"),
+    ("users", Method::POST, "/guests/join"),
     ("cart", Method::POST, "/edit-discounts"),
     ("cart", Method::POST, "/edit-prices"),
     ("cart", Method::POST, "/edit-shipping"),

@@ -123,8 +123,9 @@ async fn only_a_verified_address_shows_its_guest_orders() {
     let listed = get(&ines, list).await["edges"].take();
     assert_eq!(Vec::from_iter(listed.as_array().unwrap().iter().map(|edge| &edge["node"]["id"])), [&as_guest, &order]);
     assert_refused(&ines, "VerifyEmail", token, "INVALID_VERIFICATION_TOKEN").await;
-    // The other address's orders stay with it, if staff move the account.
-    let id = desk.list(r#"customers(q: "otto@")"#, "id").await.remove(0);
+    // The other customer stays apart, also if staff move the account.
+    assert_eq!(desk.list(r#"customers(q: "otto@")"#, "orderCount").await, [1]);
+    let id = get(&ines, "me { id }").await["id"].take();
     let moved =
         desk.admin.mutate("UpdateCustomer", "customer { id }", json!({"id": id, "email": "i@example.com"})).await;
     assert_eq!(

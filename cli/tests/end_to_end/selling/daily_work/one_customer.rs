@@ -213,6 +213,7 @@ async fn a_person_is_one_customer_from_the_first_order_to_erasure() {
     desk.product = desk.admin.create_product("Ceylon", "8.00", 1000).await;
     Box::pin(a_deletion_waits_for_open_business(&mut desk)).await;
     Box::pin(a_guest_brings_cart_and_order(&desk)).await;
+    Box::pin(two_records_merge_only_once_the_address_is_verified(&mut desk)).await;
     Box::pin(staff_detach_a_mistyped_order(&mut desk)).await;
 
     let (owner, mut people, mut gone) = (desk.shop.database.owner().await, Vec::new(), Vec::new());
@@ -332,6 +333,18 @@ async fn a_guest_brings_cart_and_order(desk: &Desk) {
     kai.mutate("CancelOrder", "", json!({"id": order})).await;
     assert_eq!(desk.orders_in_record("kai@example.com").await.len(), 2);
     assert_eq!(desk.orders_in_record("kai@work.example").await, BTreeSet::new());
+}
+
+async fn two_records_merge_only_once_the_address_is_verified(desk: &mut Desk) {
+    let (guest, hans) =
+        (desk.buy("h@work.example", "Hans", "pm_card_visa").await, register(desk, "hans@example.com", "hans").await);
+    let own = desk.order_as(&hans, &desk.product, "Hans").await;
+    assert_eq!(desk.orders_in_record("hans@example.com").await, BTreeSet::from([own.clone()]));
+    hans.mutate("UpdateProfile", "", json!({"email": "h@work.example", "currentPassword": PASSWORD})).await;
+    assert_eq!(desk.orders_in_record("h@work.example").await, BTreeSet::from([guest.clone()]));
+    oracle::holds(&desk.shop, 0, SOON).await;
+    desk.verify(&hans, "h@work.example").await;
+    assert_eq!(desk.orders_in_record("h@work.example").await, BTreeSet::from([guest, own]));
 }
 
 async fn staff_detach_a_mistyped_order(desk: &mut Desk) {

@@ -98,6 +98,8 @@ pub(super) struct Changes {
     pub refunds: BTreeSet<RefundId>,
     /// Refunds of plain amounts that have just succeeded, and of which the customer has not heard.
     pub plain_refunds: Vec<RefundId>,
+    /// Refunds whose credit notes are not emailed.
+    pub silent_refunds: Vec<RefundId>,
     pub tracking: Option<Tracking>,
     pub cancels_order: bool,
     pub drafts: Vec<Draft>,

@@ -20,6 +20,7 @@ use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::State;
 use crate::record::invoicing::Reason;
 use crate::record::model::not_found;
+use crate::record::occasions::{self, Occasion};
 use crate::record::prices::{OrderDetails, Prices};
 use crate::record::repository::{invoice_queue, money};
 use crate::record::units::Units;
@@ -195,6 +196,10 @@ impl Sale {
             tx.all(&commands).await?;
         }
         Box::pin(self.email_plain_refunds(tx, config)).await?;
+        if !self.changes.silent_refunds.is_empty() {
+            let silent = Vec::from_iter(self.changes.silent_refunds.iter().copied().map(Occasion::Refund));
+            occasions::mute(tx, self.order.id, &silent).await?;
+        }
         let downloads = self.downloads_email(&config.shop.get());
         if let Some(email) = downloads.filter(|_| config.sends_email.get()) {
             mail::record(tx, &[email]).await?;

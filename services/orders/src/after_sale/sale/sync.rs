@@ -262,10 +262,14 @@ impl Sale {
         self.changes.has_settled_refunds |= is_settled;
         self.changes.has_new_amounts |= !is_old && !refund.paid_out().is_zero();
         if refund.kind == RefundKind::Amount {
-            // A part of a refund by line has had its email, and a chargeback is the customer's own doing.
-            let is_emailed = !is_old && actual.part_of.is_none() && actual.origin != RefundOrigin::Dispute;
-            // Weeks later, an email would read like a second refund.
-            let is_emailed = is_emailed && !actual.was_found_late();
+            // A chargeback is the customer's own doing, and may be contested. Weeks later, an email about a refund would
+            // read like a second one.
+            let is_silent = actual.origin == RefundOrigin::Dispute || actual.was_found_late();
+            if is_silent && is_settled {
+                self.changes.silent_refunds.push(refund.id);
+            }
+            // A part of a refund by line has had its email.
+            let is_emailed = !is_silent && !is_old && actual.part_of.is_none();
             if is_emailed && is_settled && refund.status == RefundStatus::Succeeded && self.state.is_sold() {
                 self.changes.plain_refunds.push(refund.id);
             }

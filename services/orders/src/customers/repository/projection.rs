@@ -29,6 +29,8 @@ database::statements! {
     RECORD_OF_USER = "SELECT id, email, NOT created_by_staff AND (
             SELECT count(*) FROM customer_users WHERE customer_id = customers.id AND coalesce(joined_account_id, user_id) <> $1 AND user_id <> $1) = 0 AS is_own
         FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)";
+    IS_OTHERS_RECORD = "SELECT FROM customers WHERE lower(email COLLATE \"C\") = lower($2::text COLLATE \"C\")
+        AND id <> (SELECT customer_id FROM customer_users WHERE user_id = $1)";
     /// Ties a record to its account. Its other users are queued, so that any who are not the account's move back.
     CLAIM_RECORD = "WITH claimed AS (UPDATE customers SET created_by_staff = false WHERE id = $1)
         INSERT INTO customer_changes (user_id)
@@ -216,7 +218,7 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
 }
 
 /// Returns the address of the record in which a user belongs: that of their account's record, or else their own. The id
-/// is the placeholder for a missing address.
+/// is the placeholder for a missing address, and for another customer's until the account has verified it.
 async fn record_address(tx: &Transaction, user: &User) -> Result<String, Error> {
     Ok(match &user.ties.account {
         Some(account) => {
@@ -224,6 +226,11 @@ async fn record_address(tx: &Transaction, user: &User) -> Result<String, Error> 
             linked.map_or_else(|| account.email.clone(), |row| row.get("email"))
         }
         None if user.email.is_empty() => user.id.to_string(),
+        None if user.ties.has_unconfirmed_change
+            && tx.query_opt(IS_OTHERS_RECORD, &[&user.id, &user.email]).await?.is_some() =>
+        {
+            user.id.to_string()
+        }
         None => user.email.clone(),
     })
 }
