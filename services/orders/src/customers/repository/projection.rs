@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::{DateTime, Utc};
-use database::{Command, Connection, Error, Transaction};
+use database::{Command, Connection, Error, Row, Transaction};
 use domain::{CustomerId, UserId};
 use service::Role;
 use users_client::User;
@@ -52,8 +52,9 @@ database::statements! {
             WHERE user_id = ANY ($1) RETURNING id)
         INSERT INTO erased_rows TABLE erased ON CONFLICT DO NOTHING";
     UNLINK = "DELETE FROM customer_users WHERE user_id = ANY ($1) RETURNING customer_id";
-    BUYERS = "SELECT id FROM unnest($1::uuid[]) AS users (id)
-        WHERE (SELECT count(*) FROM orders WHERE user_id = users.id) > 0";
+    /// `is_erased` is null for a user without orders.
+    BUYERS = "SELECT id, (SELECT bool_and(shipping_address IS NULL) FROM orders WHERE user_id = users.id) AS is_erased
+        FROM unnest($1::uuid[]) AS users (id)";
     ADD_CUSTOMERS = "INSERT INTO customers AS known (id, email, created_at)
         SELECT DISTINCT ON (lower(email COLLATE \"C\")) * FROM unnest($1::uuid[], $2::text[], $3::timestamptz[]) AS new (id, email, at)
         ORDER BY lower(email COLLATE \"C\"), at
@@ -179,7 +180,8 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         tx.query(TAKE_CHANGES, &[&batch.changes]).await?.iter().map(|row| row.get(0)).collect();
     users.retain(|user| taken.contains(&user.id));
     let ids = Vec::from_iter(taken);
-    let buyers: HashSet<UserId> = tx.query(BUYERS, &[&ids]).await?.iter().map(|row| row.get(0)).collect();
+    let buyer = |row: &Row| Some((row.get("id"), row.get::<_, Option<bool>>("is_erased")?));
+    let buyers: HashMap<UserId, bool> = tx.query(BUYERS, &[&ids]).await?.iter().filter_map(buyer).collect();
     let links = tx.query(LINKS, &[&ids]).await?;
     let mut changed: Vec<CustomerId> = links.iter().map(|row| row.get("customer_id")).collect();
     let addresses: HashMap<UserId, &str> = links.iter().map(|row| (row.get("user_id"), row.get("email"))).collect();
@@ -192,7 +194,9 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
         tx.execute(FORGET_REMINDERS, &[&closed]).await?;
     }
 
-    let is_linked = |user: &User| buyers.contains(&user.id) || addresses.contains_key(&user.id);
+    // An erased user is listed until the erasure's last step, and must not enter a returning customer's record meanwhile.
+    let is_buyer = |user: &User| buyers.get(&user.id).is_some_and(|&is_erased| !(is_erased && user.is_closed()));
+    let is_linked = |user: &User| is_buyer(user) || addresses.contains_key(&user.id);
     users.retain(|user| is_linked(user) || !(user.is_guest || is_staff(user)));
     // Accounts move before the guests who follow them.
     users.sort_by_key(|user| user.is_guest);
