@@ -1,4 +1,4 @@
-//! What follows from a change of a user's email address.
+//! Side effects of changing a user's email address.
 
 use database::Transaction;
 use domain::{Language, UserId};

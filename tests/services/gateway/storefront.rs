@@ -1,4 +1,4 @@
-//! What the password page hides, and the number of pages that queries in URLs cost.
+//! Tests of the storefront's password protection, and of which query parameters produce a separate page.
 
 use std::sync::Arc;
 use std::time::Duration;

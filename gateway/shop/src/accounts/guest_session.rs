@@ -1,4 +1,4 @@
-//! What a guest brings to the account that replaces their session.
+//! Transfers a guest's cart and orders to the account at login or registration.
 
 use gateway_core::errors::add_field_error;
 use graphql::Context;

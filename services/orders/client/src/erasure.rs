@@ -1,4 +1,4 @@
-//! What an erasure waits for, and the retention period. See ADR 93.
+//! Reasons for a delayed erasure, and the retention period. See ADR 93.
 
 use chrono::{DateTime, Utc};
 use domain::{CustomerId, OrderId};

@@ -99,7 +99,7 @@ database::statements! {
     IS_UPGRADED = "SELECT FROM retention_start";
 }
 
-/// What the period of addresses counts from.
+/// The retention period of order addresses, and its start.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Period {
     /// Days after the customer's last order.

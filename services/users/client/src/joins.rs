@@ -8,7 +8,7 @@ use service::{Caller, Error};
 
 use crate::{Secret, UsersClient};
 
-/// What connects a user with the other users of the same customer.
+/// The links between a user and the other users of the same customer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default)]
 pub struct Ties {

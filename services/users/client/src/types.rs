@@ -260,7 +260,7 @@ pub struct User {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[graphql(skip)]
     pub previous_emails: Vec<PreviousEmail>,
-    /// What connects the user with the same customer's other users. Absent if nothing does.
+    /// The links to the same customer's other users. Absent if there are none.
     #[serde(default, skip_serializing_if = "Ties::is_empty")]
     #[graphql(skip)]
     pub ties: Ties,
